@@ -41,7 +41,7 @@ public sealed class Canary(
     /// <summary>True if a host is down but its heartbeat has not expired. Only some writes fail then, which occasional
     /// canary runs could miss for minutes.</summary>
     private bool IsHostUnreachable =>
-        state.Analysis.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null)
+        state.Analysis.Services.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null)
         && state.Snapshot.CanaryTries.All(tries => tries.Put.IsFailing is not true);
 
     public async Task TryAsync(CancellationToken ct)
@@ -194,7 +194,7 @@ public sealed class Canary(
             IsAnswered = answer.Outcome is Outcome.Ok or Outcome.HttpError,
             WasLate = answer.WasLate,
         };
-        var isLeaderless = state.Analysis.IsLeaderless;
+        var isLeaderless = state.Analysis.Diagnosis.IsLeaderless;
         state.Apply(before => before.ApplyCanary(access.Name, mode, step, attempt, isLeaderless));
     }
 }

@@ -94,7 +94,7 @@ public sealed class ClusterView(
             if (_configured.Sidecar)
             {
                 await (
-                    Analysis.Leader is { Up: true, Reading.Raft: var leader }
+                    Analysis.Raft.Leader is { Up: true, Reading.Raft: var leader }
                         ? IncludePeersAsync(leader, ct)
                         : IncludeMembersOfExporterAsync(ct)
                 );
@@ -187,9 +187,9 @@ public sealed class ClusterView(
     public async Task<ClusterAnalysis> PollTwiceAsync(CancellationToken ct, ulong? peer = null)
     {
         if (
-            !Analysis.Peers.Any(voter =>
+            !Analysis.Raft.Peers.Any(voter =>
                 voter is { IsVoter: true, IsHeard: false } && (voter.Row.Id == peer || voter.Member is { Up: true })
-            ) && !Handicaps.IsAnyInTransition(Analysis)
+            ) && !Handicaps.IsAnyInTransition(Analysis.Raft)
         )
         {
             return Analysis;

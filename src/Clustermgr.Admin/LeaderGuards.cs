@@ -29,7 +29,7 @@ public static class LeaderGuards
         [
             unresponsive is null ? null : Forcible($"{name} {unresponsive}"),
             FindLag(peer, name),
-            analysis.Leader?.Reading?.Raft.Transferee is { } other and not 0
+            analysis.Raft.Leader?.Reading?.Raft.Transferee is { } other and not 0
                 ? Forcible($"a transfer to {PeerLookup.Describe(analysis, other)} is under way; it ends within 20 s")
                 : null,
         ];
@@ -56,7 +56,7 @@ public static class LeaderGuards
     /// <summary>Returns the peers that can take over the leadership, least lagging first.</summary>
     public static IEnumerable<PeerView> GetTargets(ClusterAnalysis analysis) =>
         analysis
-            .Peers.Where(peer => Transfer(analysis, peer.Row.Id).Objections.IsEmpty)
+            .Raft.Peers.Where(peer => Transfer(analysis, peer.Row.Id).Objections.IsEmpty)
             .OrderBy(peer => (peer.LagEntries, peer.Row.Id));
 
     private static string? DescribeUnresponsive(ClusterAnalysis analysis, PeerView peer) =>

@@ -43,7 +43,7 @@ public static class MemberGuards
     /// this guesses: IDs usually increase, and an even number of voters suggests a recent removal.</summary>
     private static string DescribeUsedId(ClusterAnalysis analysis, ulong id)
     {
-        var highest = analysis.Peers.Max(peer => peer.Row.Id);
+        var highest = analysis.Raft.Peers.Max(peer => peer.Row.Id);
         return id < highest || (id == highest + 1 && PeerLookup.GetVoters(analysis).Count % 2 == 0)
             ? $"a member that was removed may have had the id {id}, and an id is never used again: if so, take "
                 + $"{highest + (id < highest ? 1UL : 2UL)} or a higher one"
@@ -54,7 +54,7 @@ public static class MemberGuards
     /// have adjacent ports, so each port is compared with the ports of the existing members.</summary>
     private static string DescribeSwappedPorts(ClusterAnalysis analysis, NewMember member)
     {
-        var rafts = analysis.Peers.Select(peer => peer.Row.Host).ToList();
+        var rafts = analysis.Raft.Peers.Select(peer => peer.Row.Host).ToList();
         var https = analysis.Snapshot.Members.Select(other => other.Address).ToList();
         return
             Distance(member.RaftHost, https) < Distance(member.RaftHost, rafts)
@@ -172,11 +172,11 @@ public static class MemberGuards
                         : "; use an ID that no member ever had"
                 );
         }
-        if (analysis.Peers.FirstOrDefault(peer => Same(peer.Row.Host, member.RaftHost)) is { } host)
+        if (analysis.Raft.Peers.FirstOrDefault(peer => Same(peer.Row.Host, member.RaftHost)) is { } host)
         {
             return $"{member.RaftHost} is the raft address of {PeerLookup.Describe(analysis, host.Row.Id)}";
         }
-        return analysis.Peers.FirstOrDefault(peer => Same(peer.Row.Host, member.NodeHost)) is { } swapped
+        return analysis.Raft.Peers.FirstOrDefault(peer => Same(peer.Row.Host, member.NodeHost)) is { } swapped
             ? $"{member.NodeHost} is the raft address of {PeerLookup.Describe(analysis, swapped.Row.Id)}; "
                 + "--node-host is the HTTP address"
             : null;
@@ -198,7 +198,7 @@ public static class MemberGuards
 
     private static string? FindLoopback(ClusterAnalysis analysis, NewMember member) =>
         new[] { member.RaftHost, member.NodeHost }.FirstOrDefault(IsLoopback) is { } own
-        && !analysis.Peers.Any(peer => IsLoopback(peer.Row.Host))
+        && !analysis.Raft.Peers.Any(peer => IsLoopback(peer.Row.Host))
             ? $"{own} is a loopback address, at which the other members do not reach the new one"
             : null;
 
@@ -220,7 +220,7 @@ public static class MemberGuards
             raftHostStatus is 200 or 403 ? $"{member.RaftHost} answers /stat, as only an HTTP address does"
             : nodeHostStatus is 404 ? $"{member.NodeHost} answers and has no /stat, as a raft address does"
             : raftPort != httpPort
-            && analysis.Peers.All(peer => GetPort(peer.Row.Host) == httpPort)
+            && analysis.Raft.Peers.All(peer => GetPort(peer.Row.Host) == httpPort)
             && analysis.Snapshot.Members.All(other => GetPort(other.Address) == raftPort)
                 ? $"the other members have the raft port {httpPort} and the HTTP port {raftPort}"
             : null;

@@ -3,7 +3,7 @@ namespace Clustermgr.Admin;
 public static class PeerLookup
 {
     public static PeerView? Find(ClusterAnalysis analysis, ulong id) =>
-        analysis.Peers.FirstOrDefault(peer => peer.Row.Id == id);
+        analysis.Raft.Peers.FirstOrDefault(peer => peer.Row.Id == id);
 
     public static string Describe(ClusterAnalysis analysis, ulong id) =>
         (Leadership.FindMember(analysis.Snapshot, id)?.Name ?? Find(analysis, id)?.Row.Host) is { Length: > 0 } name
@@ -11,9 +11,10 @@ public static class PeerLookup
             : $"node {id}";
 
     public static string FormatIds(ClusterAnalysis analysis) =>
-        string.Join(", ", analysis.Peers.Select(peer => peer.Row.Id.ToString(CultureInfo.InvariantCulture)));
+        string.Join(", ", analysis.Raft.Peers.Select(peer => peer.Row.Id.ToString(CultureInfo.InvariantCulture)));
 
-    public static List<PeerView> GetVoters(ClusterAnalysis analysis) => [.. analysis.Peers.Where(peer => peer.IsVoter)];
+    public static List<PeerView> GetVoters(ClusterAnalysis analysis) =>
+        [.. analysis.Raft.Peers.Where(peer => peer.IsVoter)];
 
     /// <summary>Counts the healthy voters. Uses the leader's raw active flag, because one poll cannot smooth
     /// it.</summary>
@@ -22,15 +23,15 @@ public static class PeerLookup
 
     public static string Summarize(ClusterAnalysis analysis)
     {
-        var leader = analysis.Leader is { Up: true, Reading.Raft: var raft }
+        var leader = analysis.Raft.Leader is { Up: true, Reading.Raft: var raft }
             ? $"{Describe(analysis, raft.NodeId)} leads in term {raft.Term}"
             : "the leader is not known here";
-        if (analysis.Voters is not { } voters)
+        if (analysis.Raft.Voters is not { } voters)
         {
             return leader;
         }
-        var learners = analysis.MemberCount - voters;
+        var learners = analysis.Raft.MemberCount - voters;
         var others = learners > 0 ? $" and {Pluralizer.Count(learners.Value, "learner")}" : "";
-        return $"{leader}; {Pluralizer.Count(voters, "voter")}{others}, quorum {analysis.Quorum}";
+        return $"{leader}; {Pluralizer.Count(voters, "voter")}{others}, quorum {analysis.Raft.Quorum}";
     }
 }

@@ -26,11 +26,11 @@ public static class QuorumGuard
     /// <summary>Returns null if the leader responded with its peer list; otherwise an objection.</summary>
     public static Objection? CheckPeerList(ClusterAnalysis analysis)
     {
-        if (analysis is { Leader.Up: true, Peers.IsEmpty: false })
+        if (analysis is { Raft.Leader.Up: true, Raft.Peers.IsEmpty: false })
         {
             return null;
         }
-        if (analysis.ReportedLeader is 0)
+        if (analysis.Raft.ReportedLeader is 0)
         {
             return new Objection("no leader is known; wait until one is elected, 10 to 20 s after a loss");
         }
@@ -87,7 +87,7 @@ public static class QuorumGuard
             .Snapshot.Members.Where(member => member is { Up: true, Reading.Raft.Leader: not 0 })
             .OrderBy(member => member.Reading!.Raft.Term)
             .ToList();
-        if (analysis.Leader is not { Up: true, Reading.Raft: { Peers.Length: > 0 } leads } leader)
+        if (analysis.Raft.Leader is not { Up: true, Reading.Raft: { Peers.Length: > 0 } leads } leader)
         {
             return followers is [var oldest, .., var newest] && GetTerm(oldest) < GetTerm(newest)
                 ? $"{Follows(oldest)} in term {GetTerm(oldest)}, and {Follows(newest)} in term {GetTerm(newest)}: "

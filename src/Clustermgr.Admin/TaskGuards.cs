@@ -39,7 +39,7 @@ public static class TaskGuards
     /// <summary>Returns a warning about the disk repairs or drops that disabling a task would stall, or "".</summary>
     public static string DescribeWaitingDisks(string key, ClusterAnalysis analysis)
     {
-        var idcs = analysis.LeaderStat?.Blobnodes?.Idcs ?? [];
+        var idcs = analysis.Storage.LeaderStat?.Blobnodes?.Idcs ?? [];
         return key switch
         {
             "disk_repair" when idcs.Sum(idc => (double?)idc.Broken + idc.Repairing) is > 0 and { } broken =>

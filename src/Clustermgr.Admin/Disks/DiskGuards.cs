@@ -90,7 +90,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private IEnumerable<string> DescribeConsequences()
     {
-        foreach (var disk in survey.Analysis.Health.Get(DiskHealth.Suspect))
+        foreach (var disk in survey.Analysis.Storage.Health.Get(DiskHealth.Suspect))
         {
             yield return $"disk {disk.Id} is suspect: it completed no operation in 2 s, so its units count as lost";
         }
@@ -132,7 +132,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         if (_order.IsOfShardnode is true)
         {
             var expired = survey
-                .Analysis.Leader?.Reading?.Shardnodes?.Idcs.FirstOrDefault(idc => idc.Idc == First.Idc)
+                .Analysis.Raft.Leader?.Reading?.Shardnodes?.Idcs.FirstOrDefault(idc => idc.Idc == First.Idc)
                 ?.Expired;
             if (!(expired >= _targets.Length))
             {
@@ -141,7 +141,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             }
         }
         else if (
-            survey.Analysis.Hosts.Find(First.Host) is var host
+            survey.Analysis.Services.Hosts.Find(First.Host) is var host
             && host is not { Liveness: Liveness.Unverified or Liveness.Unknown or Liveness.Retired }
         )
         {
@@ -169,7 +169,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     {
         var members = analysis.Snapshot.Members;
         if (
-            analysis.Members.FirstOrDefault(member =>
+            analysis.Raft.Members.FirstOrDefault(member =>
                 member.Http is not (HttpState.Answers or HttpState.Refused)
                 || member.Raft is RaftStanding.Partitioned or RaftStanding.Removed
             ) is
@@ -182,8 +182,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
             return $"{suspect.Name} {state}, and may be blocking heartbeats; fix that first";
         }
 
-        var unknown = analysis.Peers.Where(peer => peer is { IsVoter: true, Member: null }).ToList();
-        return analysis.Peers.IsEmpty ? "no leader lists the voters, and one of them may be blocking heartbeats"
+        var unknown = analysis.Raft.Peers.Where(peer => peer is { IsVoter: true, Member: null }).ToList();
+        return analysis.Raft.Peers.IsEmpty ? "no leader lists the voters, and one of them may be blocking heartbeats"
             : unknown.Exists(peer => peer.IsHeard) || unknown.Count > members.Count(member => member.NodeId is null)
                 ? $"the HTTP address of {PeerLookup.Describe(analysis, unknown[^1].Row.Id)} is unknown, and it may be "
                     + "blocking heartbeats; list all members in the configuration"
@@ -204,7 +204,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         }
         var before = survey.All.Where(listed => listed.UsableChunks is not 0 && listed.Disk.Idc == First.Idc).ToList();
         var after = before.Except(_targets).ToList();
-        var (what, had, left) = DiskFacts.GetSpareHosts(survey.Analysis).Any()
+        var (what, had, left) = DiskFacts.GetSpareHosts(survey.Analysis.Storage).Any()
             ? (
                 "host",
                 before.DistinctBy(listed => listed.Disk.Host).Count(),

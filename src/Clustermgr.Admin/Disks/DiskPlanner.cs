@@ -59,7 +59,8 @@ public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> ca
             : null;
         var host = RemovalImpact.NormalizeHost(targets[0].Disk.Host);
         var (downtime, warning) =
-            order.Change == DiskChange.Broken && survey.Analysis.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
+            order.Change == DiskChange.Broken
+            && survey.Analysis.Services.Hosts.UnusableBlobnodes.Contains(targets[0].Disk.Host)
                 ? DescribeDowntime(targets[0].Disk.Host, await _exporter)
                 : ([], "");
         return plan with

@@ -61,8 +61,13 @@ public sealed record DiskSurvey(
             analysis,
             [
                 .. inventory
-                    .WithHealth(analysis.Health.Measure)
-                    .Disks.Select(listed => listed with { IsExpired = analysis.DiskMap.IsOffline(listed.Disk) }),
+                    .WithHealth(analysis.Storage.Health.Measure)
+                    .Disks.Select(listed =>
+                        listed with
+                        {
+                            IsExpired = analysis.Storage.DiskMap.IsOffline(listed.Disk),
+                        }
+                    ),
             ],
             shardnodes.Value
         );

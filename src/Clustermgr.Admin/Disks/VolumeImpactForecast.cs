@@ -17,7 +17,7 @@ public sealed class VolumeImpactForecast
 
     private VolumeImpactForecast(DiskSurvey survey)
     {
-        (_idc, _analysis) = (survey.Targets[0].Disk.Idc, survey.Analysis);
+        (_idc, _analysis) = (survey.Targets[0].Disk.Idc, survey.Analysis.Volumes);
         _disks = survey.OfBlobnodes.ToDictionary(listed => listed.Disk.Id);
         _targetIds = [.. survey.Targets.Select(target => target.Disk.Id)];
         _candidates = survey
@@ -55,7 +55,7 @@ public sealed class VolumeImpactForecast
         var snapshot = survey.Analysis.Snapshot;
         var hosts = outlook._candidates[outlook._idc].DistinctBy(listed => listed.Disk.Host).Count();
         if (
-            AffectedVolumes.Choose(survey.Analysis, outlook._targetIds) is { } affected
+            AffectedVolumes.Choose(survey.Analysis.Storage, outlook._targetIds) is { } affected
             && snapshot.CodeModes.All.All(mode => hosts >= mode!.HostsPerIdc + mode.WritesThroughLosses)
         )
         {

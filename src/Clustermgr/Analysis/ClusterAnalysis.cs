@@ -3,24 +3,63 @@ namespace Clustermgr.Analysis;
 /// <summary>The complete analysis of a cluster, whose last stages find incidents and pages. The analysis is a pure
 /// function
 /// of the snapshot and the memory; docs/architecture.md describes the stages.</summary>
-public sealed class ClusterAnalysis : ConditionAnalysis
+public sealed class ClusterAnalysis
 {
-    private ClusterAnalysis? _whole;
+    // Every response creates an analysis, and most are replaced unread. Each stage runs once, when it is first needed.
+    private readonly Lazy<MemberAnalysis> _raft;
+    private readonly Lazy<ClientAnalysis> _clients;
+    private readonly Lazy<ConditionAnalysis> _diagnosis;
+    private readonly Lazy<ImmutableArray<Incident>> _found;
+    private readonly Lazy<ImmutableArray<Incident>> _incidents;
+    private readonly Lazy<PageList> _paging;
 
-    public override ClusterAnalysis Whole => _whole ?? this;
+    public ClusterAnalysis(ClusterSnapshot snapshot, ClusterMemory? memory = null)
+    {
+        (Snapshot, Memory, Whole) = (snapshot, memory ?? ClusterMemory.None, this);
+        _raft = new(() => MemberAnalysis.Analyze(snapshot, Memory));
+        _clients = new(() => AnalyzeClients(HostAnalysis.Analyze(Raft)));
+        _diagnosis = new(() => new(new VolumeAnalysis(Storage), Clients, Whole == this ? null : Whole.Diagnosis));
+        _found = new(() => IncidentFinder.Find(Diagnosis));
+        _incidents = new(() => LeadingIncident.AddSecondFault(LeadingIncident.Hold(Diagnosis, FoundIncidents)));
+        _paging = new(() => new Pager(Diagnosis, Memory.Paging).Decide(FoundIncidents));
+    }
+
+    /// <summary>Continues from stages that have run already.</summary>
+    /// <param name="whole">In a sidecar's view of its own member, the analysis of all members.</param>
+    public ClusterAnalysis(ClientAnalysis clients, ClusterAnalysis? whole = null)
+        : this(clients.Snapshot, clients.Raft.Memory)
+    {
+        (_raft, _clients) = (new(clients.Raft), new(clients));
+        _paging = whole?._paging ?? _paging;
+        Whole = whole is { Snapshot.MayBePartitioned: false } ? whole : this;
+    }
+
+    public ClusterSnapshot Snapshot { get; }
+
+    public ClusterMemory Memory { get; }
+
+    public MemberAnalysis Raft => _raft.Value;
+
+    public HostAnalysis Services => Clients.Services;
+
+    public DiskAnalysis Storage => Clients.Storage;
+
+    public VolumeAnalysis Volumes => Diagnosis.Volumes;
+
+    public ClientAnalysis Clients => _clients.Value;
+
+    public ConditionAnalysis Diagnosis => _diagnosis.Value;
 
     /// <summary>The incidents found in this round of polls, worst first, as the history records them.</summary>
-    public ImmutableArray<Incident> FoundIncidents => field.IsDefault ? field = IncidentFinder.Find(this) : field;
+    public ImmutableArray<Incident> FoundIncidents => _found.Value;
 
     /// <summary>The incidents as displayed, with the first title stabilized by <see cref="LeadingIncident"/>.</summary>
-    public ImmutableArray<Incident> Incidents =>
-        field.IsDefault ? field = LeadingIncident.AddSecondFault(LeadingIncident.Hold(this, FoundIncidents)) : field;
+    public ImmutableArray<Incident> Incidents => _incidents.Value;
 
-    public PageList Paging
-    {
-        get => field ??= new Pager(this, Memory.Paging).Decide(FoundIncidents);
-        private init;
-    }
+    public PageList Paging => _paging.Value;
+
+    /// <summary>The analysis of all members. Differs from this instance only in a sidecar's one-member view.</summary>
+    public ClusterAnalysis Whole { get; }
 
     /// <summary>The analysis that /metrics exposes. A sidecar exposes only its own member, and the alerting rules
     /// combine all sidecars, because in a network partition each sidecar sees the other side as down.</summary>
@@ -39,24 +78,32 @@ public sealed class ClusterAnalysis : ConditionAnalysis
                 Members = [Snapshot.Members[index]],
                 Settings = Snapshot.Settings with { Sidecar = true, Beside = null },
             };
-            return new()
+            var own = MemberAnalysis.Analyze(
+                snapshot,
+                Memory with
+                {
+                    Conditions = [],
+                    Leading = null,
+                    IsExporterPartitioned = false,
+                }
+            );
+            own = own with
             {
-                Snapshot = snapshot,
-                Memory = Memory with { Conditions = [], Leading = null },
-                MemberFault = MemberFault,
-                Hosts = Hosts,
-                Paging = Paging,
-                SafeToRestart = Snapshot.MayBePartitioned ? default : [SafeToRestart[index]],
-                _whole = Snapshot.MayBePartitioned ? null : this,
+                MemberFault = Raft.MemberFault ?? own.MemberFault,
+                SafeToRestart = Snapshot.MayBePartitioned ? own.SafeToRestart : [Raft.SafeToRestart[index]],
             };
+            return new(AnalyzeClients(new(own, Services.Hosts)), this);
         }
     }
 
-    public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => new() { Snapshot = snapshot };
+    public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => new(snapshot);
+
+    public static ClientAnalysis AnalyzeClients(HostAnalysis services) =>
+        ClientAnalysis.Analyze(services.Raft, services, new DiskAnalysis(services.Raft, services));
 
     /// <summary>Whether a condition that would indicate this cause is currently unknown.</summary>
     public bool CannotRuleOut(string cause) =>
-        Conditions.Any(condition =>
+        Diagnosis.Conditions.Any(condition =>
             condition.State == ConditionState.Unknown
             && Causes.All.Any(row => row.Name == cause && row.Explains.Contains(condition.Kind))
         );

@@ -8,6 +8,9 @@ public sealed record ClusterMemory
     /// <summary>Whether every member had been polled. A fault found before that has an unknown start time.</summary>
     public bool WasPolled { get; init; }
 
+    /// <summary>Whether most clusters of this exporter stopped responding together with this one.</summary>
+    public bool IsExporterPartitioned { get; init; }
+
     public ImmutableArray<string> Partitioned { get; init; } = [];
 
     public MemberFault? MemberFault { get; init; }
@@ -52,34 +55,29 @@ internal sealed class ClusterTracker(ClusterMemory memory)
         }
 
         var isPartitioned = next.AreAllMembersDown && IsExporterPartitioned();
-        return new()
-        {
-            Snapshot = next,
-            Memory = isPartitioned ? _memory with { Leading = null } : _memory,
-            IsExporterPartitioned = isPartitioned,
-        };
+        return new(next, isPartitioned ? _memory with { Leading = null, IsExporterPartitioned = true } : _memory);
     }
 
     private static ClusterMemory Remember(ClusterAnalysis last) =>
         new()
         {
             WasPolled = last.Snapshot.PolledOnce,
-            Partitioned = last.Partitioned,
-            MemberFault = last.MemberFault,
-            ExpiredDisks = last.FindUnexplainedExpiry(),
-            HungDisks = last.FindHungDisks(),
-            Leading = LeadingIncident.Remember(last, last.Incidents),
-            FailedPercent = (last.Writes?.FailedPercent, last.Reads?.FailedPercent),
+            Partitioned = last.Raft.Partitioned,
+            MemberFault = last.Raft.MemberFault,
+            ExpiredDisks = last.Storage.FindUnexplainedExpiry(),
+            HungDisks = last.Storage.FindHungDisks(),
+            Leading = LeadingIncident.Remember(last.Diagnosis, last.Incidents),
+            FailedPercent = (last.Clients.Writes?.FailedPercent, last.Clients.Reads?.FailedPercent),
             Paging = last.Paging,
-            RejectingSince = last.RejectingSince,
-            Conditions = last.Conditions.IsEmpty
+            RejectingSince = last.Clients.RejectingSince,
+            Conditions = last.Diagnosis.Conditions.IsEmpty
                 ? last.Memory.Conditions
                 :
                 [
-                    .. last.NoLongerKnown,
-                    .. last.Holding.Select(condition => new PastCondition(
+                    .. last.Diagnosis.NoLongerKnown,
+                    .. last.Diagnosis.Holding.Select(condition => new PastCondition(
                         condition,
-                        last.GetBegin(condition),
+                        last.Diagnosis.GetBegin(condition),
                         last.Snapshot.At
                     )),
                 ],

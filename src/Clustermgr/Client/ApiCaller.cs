@@ -36,6 +36,7 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
             read = new(outcome, null, detail)
             {
                 Unresponsiveness = isUnreachable ? Unresponsiveness.Unreachable : null,
+                AddressHint = outcome == Outcome.Refused && TransportFailure.IsReset(e) ? AddressHint.Reset : null,
             };
         }
         var took = time.GetElapsedTime(started);

@@ -44,6 +44,13 @@ public static class TransportFailure
                 SocketErrorCode: SocketError.HostUnreachable or SocketError.HostDown or SocketError.TimedOut
             };
 
+    public static bool IsReset(Exception exception) =>
+        exception.GetBaseException()
+            is SocketException
+            {
+                SocketErrorCode: SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown
+            };
+
     private static (Outcome, string) FromCause(Exception exception)
     {
         for (var e = exception; e is not null; e = e.InnerException)
@@ -64,10 +71,7 @@ public static class TransportFailure
         e.SocketErrorCode switch
         {
             SocketError.ConnectionRefused => (Outcome.Refused, "connection refused"),
-            SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown => (
-                Outcome.Refused,
-                "connection reset before an answer"
-            ),
+            _ when IsReset(e) => (Outcome.Refused, "connection reset before an answer"),
             SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain or SocketError.NoRecovery => (
                 Outcome.Dns,
                 Unresolved

@@ -69,7 +69,7 @@ public sealed class AccessCollector(
             };
         }
         var analysis = state.Analysis;
-        var mayReadsFail = analysis.Risk.Worst?.Left < 0 || analysis.FindIdcsWithoutProxy().Any();
+        var mayReadsFail = analysis.Volumes.Risk.Worst?.Left < 0 || analysis.Services.FindIdcsWithoutProxy().Any();
         return access.Add(
             counters,
             analysis.Snapshot.Settings.Paging.FailingPercent / 100.0,

@@ -43,7 +43,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         };
         var known = before?.Snapshot.CarryOverTo(start, isSameCluster);
         continues = known is not null;
-        return new() { Snapshot = known ?? start, Memory = continues ? before!.Memory : ClusterMemory.None };
+        return new(known ?? start, continues ? before!.Memory : ClusterMemory.None);
     }
 
     /// <param name="transport">The caller disposes the transport.</param>

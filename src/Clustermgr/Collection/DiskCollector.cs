@@ -64,7 +64,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
 
     private async Task CollectShardnodeDisksAsync(ReadRound round, CancellationToken ct)
     {
-        if (cluster.State.Analysis.Leader?.Reading?.Shardnodes?.Idcs.Any(idc => idc.Broken > 0) is true)
+        if (cluster.State.Analysis.Raft.Leader?.Reading?.Shardnodes?.Idcs.Any(idc => idc.Broken > 0) is true)
         {
             await round.AskAsync(
                 client => client.ListShardnodeDisksAsync(DiskState.Broken, 0, ct),
@@ -79,7 +79,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
 
     private async Task CollectUnlockingAsync(ReadRound round, CancellationToken ct)
     {
-        if (cluster.State.Analysis.Leader?.Reading?.Volumes?.Unlocking > 0)
+        if (cluster.State.Analysis.Raft.Leader?.Reading?.Volumes?.Unlocking > 0)
         {
             await round.AskAsync(
                 client => client.ListUnlockingVolumesAsync(ct),
@@ -181,7 +181,7 @@ public sealed class DiskCollector(ClusterCollector cluster)
     private async Task CollectActiveVolumesAsync(ReadRound round, CancellationToken ct)
     {
         var drops = ProgressFacts
-            .GetDisksInProgress(cluster.State.Analysis)
+            .GetDisksInProgress(cluster.State.Analysis.Storage)
             .Where(disk => disk is { Task: TaskReading.DiskDrop, IsDone: false });
         if (cluster.Clock.Now - drops.Max(disk => (DateTimeOffset?)disk.AdvancedAt) >= DropPause)
         {
@@ -196,8 +196,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
     private async Task CollectStuckJobsAsync(ReadRound round, CancellationToken ct)
     {
         var stuck = ProgressFacts
-            .GetDisksInProgress(cluster.State.Analysis)
-            .Where(disk => ProgressFacts.IsStalled(cluster.State.Analysis, disk))
+            .GetDisksInProgress(cluster.State.Analysis.Storage)
+            .Where(disk => ProgressFacts.IsStalled(cluster.State.Analysis.Storage, disk))
             .DistinctBy(disk => disk.Task)
             .ToList();
         foreach (var disk in stuck)

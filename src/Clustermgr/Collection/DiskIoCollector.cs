@@ -189,7 +189,7 @@ public sealed class DiskIoCollector(
         var kept =
             from io in known
             let isHung = DiskHealthRules.IsHung(io)
-            let isSlow = state.Analysis.Health.Get(DiskHealth.Slow).Any(disk => disk.Id == io.Id)
+            let isSlow = state.Analysis.Storage.Health.Get(DiskHealth.Slow).Any(disk => disk.Id == io.Id)
             where isHung || isSlow || io.Damage is not null
             select io with
             {

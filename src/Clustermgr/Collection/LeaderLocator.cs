@@ -32,7 +32,9 @@ public static class LeaderLocator
     )
     {
         var first = LeaderLocation.Nothing;
-        foreach (var (config, follower) in analysis.Leader is null ? FindFollowers(cluster, analysis.Snapshot) : [])
+        foreach (
+            var (config, follower) in analysis.Raft.Leader is null ? FindFollowers(cluster, analysis.Snapshot) : []
+        )
         {
             // Try every follower: a removed member keeps reporting its last leader, and fails verification.
             var next = await VerifyAsync(analysis, config, follower, createClient, ct);

@@ -22,7 +22,7 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
         !cluster.State.Snapshot.CodeModes.All.IsEmpty
         && (
             _needsModes
-            || !cluster.State.Snapshot.LostUnits.Covers(cluster.State.Analysis.Risk.Disks)
+            || !cluster.State.Snapshot.LostUnits.Covers(cluster.State.Analysis.Volumes.Risk.Disks)
             || cluster.Units.Lists.Keys.Any(HasMoved)
         );
 
@@ -34,7 +34,7 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
             return true;
         }
 
-        var map = cluster.State.Analysis.DiskMap;
+        var map = cluster.State.Analysis.Storage.DiskMap;
         var (disks, lists) = (map.Unavailable, cluster.Units.Lists);
         var idcs = disks.GroupBy(disk => disk.Value.Idc, disk => disk.Key).OrderBy(idc => idc.Count()).ToList();
         var total = 0;

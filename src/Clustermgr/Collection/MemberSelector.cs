@@ -37,7 +37,7 @@ public static class MemberSelector
     private static int Rank(ClusterAnalysis analysis, int member)
     {
         var record = analysis.Snapshot.Members[member];
-        return ReferenceEquals(record, analysis.Leader) ? Leader
+        return ReferenceEquals(record, analysis.Raft.Leader) ? Leader
             : Leadership.NamesCurrentLeader(analysis.Snapshot, record) ? Following
             : Partitioned;
     }

@@ -38,7 +38,7 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
             return null;
         }
         cluster.State.Apply(before => before.Apply(hosts));
-        return DiskInventory.Create(cluster.State.Analysis, disks, hosts) with { IsComplete = isComplete };
+        return DiskInventory.Create(cluster.State.Analysis.Storage, disks, hosts) with { IsComplete = isComplete };
     }
 
     private ListScanner<DiskBatch, HostChunks> CreateHostScanner(double share, int maxFailures) =>

@@ -114,7 +114,7 @@ public sealed class ProbeCollector(
         var due = hosts.FindAll(host =>
             IsSuspect(host)
                 ? now - host.Probes.Since < SettledAfter
-                    || !analysis.Hosts.GetLiveness(host).IsUnavailable
+                    || !analysis.Services.Hosts.GetLiveness(host).IsUnavailable
                     || IsOlder(host, SettledInterval)
                 : !host.IsBlobnode && IsOlder(host, config.SchedulerInterval)
         );
@@ -134,8 +134,8 @@ public sealed class ProbeCollector(
         bool IsSuspect(HostRecord host) =>
             host.Probes is { IsUndecided: true } or { Latency.Recent: > 0 }
             || (
-                analysis.Hosts.GetLiveness(host) is not (Liveness.Healthy or Liveness.Retired)
-                && (analysis.IsVerified(host) || host.Probes.Last is null)
+                analysis.Services.Hosts.GetLiveness(host) is not (Liveness.Healthy or Liveness.Retired)
+                && (analysis.Services.IsVerified(host) || host.Probes.Last is null)
             );
     }
 
@@ -145,9 +145,9 @@ public sealed class ProbeCollector(
     {
         var analysis = state.Analysis;
         var failures = (
-            Clients: analysis.Writes?.Obstacle is not null
+            Clients: analysis.Clients.Writes?.Obstacle is not null
                 || analysis.Snapshot.Canaries.Any(canary => canary.Tries.Any(tries => tries.Put.IsInDoubt)),
-            Members: analysis.AreHeartbeatsUnreliable(now)
+            Members: analysis.Raft.AreHeartbeatsUnreliable(now)
                 || analysis.Snapshot.Members.Any(member => member is { Outcome: not null, Up: false })
         );
         var hasBegun = (failures.Clients && !_failures.Clients) || (failures.Members && !_failures.Members);
@@ -171,7 +171,7 @@ public sealed class ProbeCollector(
             is [_, ..] failed
         )
         {
-            await clock.DelayAsync(failed.Exists(state.Analysis.IsVerified) ? RetryAfter : TimeSpan.Zero, ct);
+            await clock.DelayAsync(failed.Exists(state.Analysis.Services.IsVerified) ? RetryAfter : TimeSpan.Zero, ct);
             await ProbeAsync(failed, ct);
         }
     }

@@ -40,7 +40,7 @@ public sealed class SchedulerCollector(
 
     private IEnumerable<string> Offline =>
         state
-            .Analysis.Hosts.Unhealthy.Where(host =>
+            .Analysis.Services.Hosts.Unhealthy.Where(host =>
                 host.Service == ServiceRecord.Scheduler
                 && (host.Liveness.IsUnavailable || host.Liveness == Liveness.NotAccepting)
             )

@@ -89,8 +89,9 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 // While a member blocks heartbeats, health scores count working disks as lost, so read the units
                 // instead.
                 var analysis = cluster.State.Analysis;
-                var isDistorted = share == ScanShare.Background && analysis.AreHeartbeatsUnreliable(cluster.Clock.Now);
-                var needsUnits = units || isDistorted || !analysis.DiskMap.AreAllHealthy;
+                var isDistorted =
+                    share == ScanShare.Background && analysis.Raft.AreHeartbeatsUnreliable(cluster.Clock.Now);
+                var needsUnits = units || isDistorted || !analysis.Storage.DiskMap.AreAllHealthy;
                 var answer = await cluster.AskAsync(
                     member,
                     Endpoint.Volumes,
@@ -104,7 +105,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 var volumes = batch.Volumes.Select(volume =>
                     volume with
                     {
-                        Damage = analysis.Evaluate(volume, trustsScore: !isDistorted),
+                        Damage = analysis.Volumes.Evaluate(volume, trustsScore: !isDistorted),
                     }
                 );
                 return answer with { Value = batch with { Volumes = [.. volumes] } };

@@ -20,6 +20,15 @@ public sealed record Message(string Key, string English, object?[] Arguments)
     public static Message ForAlert(string name, string english, string subject) =>
         new($"alert.{name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant()}", "{0}", [english, subject]);
 
+    /// <summary>Leaves out the subject of an English sentence that begins with it, for a row that names it.</summary>
+    public Message WithoutSubject(string subject) =>
+        English is ['{', '0', '}', ' ', .. var predicate] && $"{Arguments[0]}" == subject
+            ? this with
+            {
+                English = predicate,
+            }
+            : this;
+
     public Message WithEnglish(string text) =>
         this with
         {

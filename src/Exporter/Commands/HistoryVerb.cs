@@ -82,11 +82,24 @@ internal static class HistoryVerb
                 e switch
                 {
                     { Status: null } => $"{e.Message}; name a running exporter with {ExporterFlags.Name}=URL",
-                    _ when e.Message.StartsWith("no such path", StringComparison.Ordinal) =>
+                    { Status: HttpStatusCode.NotFound } when !await HasHistoryAsync(client, ct) =>
                         $"the exporter at {exporter.Url} keeps no history; upgrade it to 1.3.0 or later",
                     _ => e.Message,
                 }
             );
+        }
+    }
+
+    private static async Task<bool> HasHistoryAsync(ExporterClient client, CancellationToken ct)
+    {
+        try
+        {
+            await client.GetIncidentsAsync("since=1s", ct);
+            return true;
+        }
+        catch (ExporterException e)
+        {
+            return e.Status != HttpStatusCode.NotFound;
         }
     }
 
@@ -103,7 +116,7 @@ internal static class HistoryVerb
                             IncidentMarkdown.DescribeDuration(incident),
                             incident.Cluster,
                             IncidentMarkdown.DescribeImpact(incident.Impact),
-                            $"{incident.Title.Split(": ", 2)[^1]}{(incident.Ongoing ? " (open)" : "")}",
+                            $"{incident.Fault ?? incident.Title}{(incident.Ongoing ? " (open)" : "")}",
                         ]
                     ),
                 ])

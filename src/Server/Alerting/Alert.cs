@@ -38,8 +38,17 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 
     /// <summary>Whether the suggested command fixes the problem instead of only showing details.</summary>
     public bool HasFix =>
-        Command.Contains(" task enable ", StringComparison.Ordinal)
-        || Command.Contains(" task disable ", StringComparison.Ordinal);
+        Command.Length > 0
+        && Name switch
+        {
+            "RepairOffWithBrokenDisks" => true,
+            // Deletions may have been stopped on purpose, so these alerts only suggest listing the switches.
+            "TaskSwitchOff" or "TaskSwitchUnexpected" => Labels.GetValueOrDefault("task") != "blob_delete",
+            _ => false,
+        };
+
+    /// <summary>The title of the incident that the sentence describes; null if the rule has its own text.</summary>
+    public string? IncidentTitle { get; init; }
 
     /// <summary>The wall-clock time at which the exporter first saw the alert's expression match.</summary>
     public DateTimeOffset? Since { get; init; }
@@ -58,7 +67,8 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// <summary>Finds the condition that raised this alert. If only a PromQL rule decides the condition, or it has
     /// cleared, returns a cluster-wide placeholder of the same kind.</summary>
     public Condition? FindCondition(ClusterAnalysis analysis) =>
-        analysis.Holding.FirstOrDefault(condition => ConditionFamilies.HasLabels(condition, Labels)) ?? Kind?.No;
+        analysis.Diagnosis.Holding.FirstOrDefault(condition => ConditionFamilies.HasLabels(condition, Labels))
+        ?? Kind?.No;
 
     /// <summary>Whether the alert stays pending for longer than <see cref="Outlook"/>. For example, a repaired disk may
     /// wait days for its replacement while the cluster is healthy.</summary>

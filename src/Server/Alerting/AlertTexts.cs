@@ -32,6 +32,9 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     /// <summary>The command annotation, with label values shell-quoted; empty if the rule has none.</summary>
     public string Command { get; private init; } = "";
 
+    /// <summary>The label title of the series that the description has read, if any.</summary>
+    public string? IncidentTitle { get; private init; }
+
     public string? Failure { get; private init; }
 
     public string Summary => Find("summary") ?? Sentence;
@@ -52,8 +55,10 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
 
     public static AlertTexts Render(ActiveAlert alert, Instant at, AlertTemplateGlobals site)
     {
+        List<QueryRow> rows = [];
         var context = CreateContext(alert.Labels.Pairs.ToDictionary(), alert.Value, at, site.ExternalLabels) with
         {
+            Query = text => [.. rows = RuleEvaluator.Query(text, at)],
             ExternalUrl = site.Page?.AbsoluteUri.TrimEnd('/') ?? "",
         };
         var quoted = CreateContext(
@@ -62,13 +67,14 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             at,
             site.ExternalLabels
         );
+        string? title = null;
         var command = alert.Rule.Annotations.FirstOrDefault(text => text.Key == CommandAnnotation).Value;
         return new([
             .. alert.Rule.Annotations.Select(text =>
                 KeyValuePair.Create(
                     text.Key,
                     // Links built from the instance label have no host here, because only Prometheus adds that label.
-                    Render(text.Value, context)
+                    RenderAnnotation(text.Key, text.Value)
                         .Replace("http:///", site.Page?.AbsoluteUri ?? "http:///", StringComparison.Ordinal)
                 )
             ),
@@ -76,7 +82,16 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
         {
             Command = command is null ? "" : Render(command, quoted),
             Failure = context.Failure,
+            IncidentTitle = title,
         };
+
+        string RenderAnnotation(string name, AlertTemplate template)
+        {
+            rows.Clear();
+            var text = Render(template, context);
+            title = name == DescriptionAnnotation ? rows.FirstOrDefault()?.Labels.GetValueOrDefault("title") : title;
+            return text;
+        }
     }
 
     /// <summary>Renders a template. On any exception the error becomes the text, so the alert is still sent.</summary>
@@ -105,6 +120,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
         this with
         {
             IsRecovered = true,
+            IncidentTitle = null,
             Command = "",
             Annotations =
             [

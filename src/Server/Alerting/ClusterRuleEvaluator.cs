@@ -258,6 +258,7 @@ internal sealed class ClusterRuleEvaluator(
         )
         {
             Summary = texts.Summary,
+            IncidentTitle = texts.IncidentTitle,
             SeverityLabel = alert.Labels["severity"],
             Command = texts.Command,
             Member = alert.Labels["member"],

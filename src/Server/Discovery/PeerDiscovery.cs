@@ -84,7 +84,7 @@ internal sealed class PeerDiscovery(
             return;
         }
         var known = GetKnown(own);
-        if (QuorumRules.IsOnlySidecarBlocked(poller.Publication.Analysis))
+        if (QuorumRules.IsOnlySidecarBlocked(poller.Publication.Analysis.Raft))
         {
             await UseAsync(own, [], Describe(known.Select(peer => (peer.Node, peer.Name))));
         }
@@ -105,7 +105,7 @@ internal sealed class PeerDiscovery(
         var (analysis, own) = (poller.Publication.Analysis, cluster.Members[0]);
         var known = GetKnown(own);
         var member = analysis.Snapshot.Members.First(candidate => candidate.Name == own.Name);
-        var leader = analysis.Leader is { Up: true, Reading.Raft: var polled }
+        var leader = analysis.Raft.Leader is { Up: true, Reading.Raft: var polled }
             ? polled
             : (await LeaderLocator.FindAsync(poller.Cluster, analysis, CreateClient, ct)).Raft;
         // Ignore a peer list without the local member: a removed member keeps the members it already knew.

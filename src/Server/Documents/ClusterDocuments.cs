@@ -31,9 +31,9 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     public int Pages => page.Pages;
     public int Tickets => page.Alerts.Length - Pages;
 
-    public ClientAnswerDocument? ClientWrites => Describe(Analysis.Writes);
+    public ClientAnswerDocument? ClientWrites => Describe(Analysis.Clients.Writes);
 
-    public ClientAnswerDocument? ClientReads => Describe(Analysis.Reads);
+    public ClientAnswerDocument? ClientReads => Describe(Analysis.Clients.Reads);
 
     private ClientAnswerDocument? Describe(ClientAnswer? answer) =>
         answer is null
@@ -49,7 +49,7 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
             );
 
     public LeaderDocument? Leader =>
-        Analysis.DescribeLeader() is { } leader
+        Analysis.Raft.DescribeLeader() is { } leader
             ? new LeaderDocument(
                 leader.Member,
                 JsonText.FormatId(leader.NodeId),
@@ -59,22 +59,22 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
             : null;
 
     public int Members => Analysis.Snapshot.Members.Length;
-    public int MembersUp => Analysis.MembersUp;
-    public int? Margin => Analysis.QuorumMargin;
-    public long? BrokenDisks => DiskFacts.CountBroken(Analysis);
-    public long? ExpiredDisks => DiskFacts.Sum(Analysis, (_, idc) => idc.Expired);
+    public int MembersUp => Analysis.Raft.MembersUp;
+    public int? Margin => Analysis.Raft.QuorumMargin;
+    public long? BrokenDisks => DiskFacts.CountBroken(Analysis.Storage);
+    public long? ExpiredDisks => DiskFacts.Sum(Analysis.Storage, (_, idc) => idc.Expired);
 
     /// <summary>The total capacity of blobnodes. Like <see cref="WritableBytes"/>, it excludes other node
     /// types.</summary>
-    public long? TotalBytes => Analysis.Leader?.Reading?.Blobnodes?.Total;
+    public long? TotalBytes => Analysis.Raft.Leader?.Reading?.Blobnodes?.Total;
 
-    public long? WritableBytes => Analysis.Leader?.Reading?.Blobnodes?.Writable;
+    public long? WritableBytes => Analysis.Raft.Leader?.Reading?.Blobnodes?.Writable;
 
     /// <summary>The current incidents, most severe first.</summary>
     public IEnumerable<IncidentDocument> Incidents =>
         Analysis.Incidents.Select(incident => new IncidentDocument(incident, Analysis));
 
-    public RequestsDocument Requests => new(Analysis.Requests);
+    public RequestsDocument Requests => new(Analysis.Clients.Requests);
 
     public IEnumerable<OpenPageDocument> OpenPages =>
         Analysis.Paging.Open.Select(open => new OpenPageDocument(
@@ -135,7 +135,7 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
             LabelNames.ToLabel(remedy.Action),
             remedy.Targets,
             remedy.ToString(),
-            CommandText.GetCommand(remedy, analysis)
+            CommandText.GetCommand(remedy, analysis.Services)
         ));
 
     public string Never => $"{incident.Never}";
@@ -145,7 +145,7 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
     /// <summary>The names of the conditions that this incident causes.</summary>
     public IEnumerable<string> Explains =>
         analysis
-            .Holding.Where(condition => condition.Text.Length > 0 && incident.Explains(condition))
+            .Diagnosis.Holding.Where(condition => condition.Text.Length > 0 && incident.Explains(condition))
             .Select(condition => condition.Kind.Name)
             .Distinct();
 }
@@ -185,16 +185,16 @@ internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary
     public bool? LinearizableReadUp => Snapshot.LinearizableReadUp;
 
     [JsonPropertyOrder(1)]
-    public int? Voters => Analysis.Voters;
+    public int? Voters => Analysis.Raft.Voters;
 
     [JsonPropertyOrder(1)]
-    public int? Quorum => Analysis.Quorum;
+    public int? Quorum => Analysis.Raft.Quorum;
 
     [JsonPropertyOrder(1)]
-    public int? Leaders => Analysis.Leaders;
+    public int? Leaders => Analysis.Raft.Leaders;
 
     [JsonPropertyOrder(1)]
-    public int? MemberCount => Analysis.MemberCount;
+    public int? MemberCount => Analysis.Raft.MemberCount;
 
     [JsonPropertyOrder(1)]
     public IEnumerable<MemberDocument> MemberList =>
@@ -203,17 +203,19 @@ internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary
             .OrderBy(member => member.Name != Beside);
 
     [JsonPropertyOrder(1)]
-    public IEnumerable<PeerDocument> Peers => Analysis.Peers.Select(peer => new PeerDocument(peer));
+    public IEnumerable<PeerDocument> Peers => Analysis.Raft.Peers.Select(peer => new PeerDocument(peer));
 
     [JsonPropertyOrder(1)]
     public IEnumerable<NodeTypeDocument> NodeTypes =>
-        DiskFacts.NodeTypes(Analysis.LeaderStat).Select(node => new NodeTypeDocument(Analysis, node.Type, node.Space));
+        DiskFacts
+            .NodeTypes(Analysis.Storage.LeaderStat)
+            .Select(node => new NodeTypeDocument(Analysis.Storage, node.Type, node.Space));
 
     [JsonPropertyOrder(1)]
     public AbnormalDisksDocument Disks => new(Snapshot);
 
     [JsonPropertyOrder(1)]
-    public VolumeReading? Volumes => Analysis.Leader?.Reading?.Volumes;
+    public VolumeReading? Volumes => Analysis.Raft.Leader?.Reading?.Volumes;
 
     [JsonPropertyOrder(1)]
     public IEnumerable<SwitchDocument> Switches =>
@@ -227,7 +229,7 @@ internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary
     public SchedulerDocument Scheduler => new(Analysis);
 
     [JsonPropertyOrder(1)]
-    public RiskDocument Risk => new(Analysis.Risk);
+    public RiskDocument Risk => new(Analysis.Volumes.Risk);
 
     [JsonPropertyOrder(1)]
     public VolumeScanDocument? VolumeScan => Snapshot.VolumeScan is { } scan ? new(Snapshot, scan) : null;

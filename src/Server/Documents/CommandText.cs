@@ -64,7 +64,7 @@ internal static partial class CommandText
         alert.HasFix
         && !page
             .Incidents.SelectMany(incident => incident.Remediation)
-            .Any(remedy => GetCommand(remedy, page.Analysis) == GetNextStep(alert, page.Snapshot));
+            .Any(remedy => GetCommand(remedy, page.Analysis.Services) == GetNextStep(alert, page.Snapshot));
 
     /// <summary>Replaces the program name at the start of each line with the way to invoke it, such as kubectl
     /// exec.</summary>

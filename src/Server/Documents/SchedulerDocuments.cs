@@ -18,14 +18,14 @@ internal sealed class SchedulerDocument(ClusterAnalysis analysis)
         Snapshot.Scheduler.Reading?.Tasks.Select(task => new TaskDocument(analysis, task)) ?? [];
 
     public IEnumerable<DiskProgressDocument> Disks =>
-        ProgressFacts.GetDisksInProgress(analysis).Select(disk => new DiskProgressDocument(analysis, disk));
+        ProgressFacts.GetDisksInProgress(analysis.Storage).Select(disk => new DiskProgressDocument(analysis, disk));
 
     private static string? NullIfEmpty(string text) => text.Length > 0 ? text : null;
 }
 
 internal sealed class TaskDocument(ClusterAnalysis analysis, TaskReading task)
 {
-    private readonly (long? Total, long? Done) _jobs = ProgressFacts.GetJobs(analysis, task.Task);
+    private readonly (long? Total, long? Done) _jobs = ProgressFacts.GetJobs(analysis.Storage, task.Task);
 
     public string Task => task.Task;
     public bool? Enabled => task.Enabled;
@@ -48,14 +48,16 @@ internal sealed class DiskProgressDocument(ClusterAnalysis analysis, DiskProgres
 
     /// <summary>The observed job completion rate; null until there is enough data.</summary>
     public double? JobsPerMinute =>
-        ProgressFacts.GetJobsPerMinute(analysis, disk) is { } rate ? Math.Round(rate, 3) : null;
+        ProgressFacts.GetJobsPerMinute(analysis.Storage, disk) is { } rate ? Math.Round(rate, 3) : null;
 
     /// <summary>The estimated time to completion at the observed rate; null if unknown.</summary>
     public long? SecondsLeft =>
-        ProgressFacts.EstimateRemaining(analysis, disk) is { } left ? (long)Math.Ceiling(left.TotalSeconds) : null;
+        ProgressFacts.EstimateRemaining(analysis.Storage, disk) is { } left
+            ? (long)Math.Ceiling(left.TotalSeconds)
+            : null;
 
     /// <summary>When a job was last seen to finish or, if none has finished, when the disk was first seen.</summary>
     public string AdvancedAt => JsonText.FormatTime(analysis.Snapshot.ToWallClock(disk.AdvancedAt));
 
-    public string Outlook => $"{ProgressFacts.DescribeOutlook(analysis, disk)}";
+    public string Outlook => $"{ProgressFacts.DescribeOutlook(analysis.Storage, disk)}";
 }

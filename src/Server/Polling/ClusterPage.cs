@@ -37,7 +37,7 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
         && firing.TrueForAll(alert =>
             alert.FiredAt is not null
             && alert.FindCondition(Analysis) is { } condition
-            && Analysis.GetState(condition) == ConditionState.No
+            && Analysis.Diagnosis.GetState(condition) == ConditionState.No
         );
 
     /// <summary>A sort key that ranks clusters by impact, then by the number of alerts; 0 if healthy. A cluster whose
@@ -94,20 +94,10 @@ internal sealed record ClusterPage(ClusterAnalysis Analysis, RenderFault? Fault 
 
     /// <summary>Returns an alert's text without the incident's title and remediation, which are shown
     /// separately.</summary>
-    public string GetDetail(Alert alert)
-    {
-        if (
-            alert.FindCondition(Analysis) is not { } own
-            || Analysis.FindOwnIncident(own) is not { } incident
-            || !alert.Sentence.StartsWith(incident.Title, StringComparison.Ordinal)
-        )
-        {
-            return alert.Sentence;
-        }
-        return (
-            Analysis.Holding.FirstOrDefault(own.IsSameAs) is { Text.Length: > 0 } condition
-                ? condition.Text
-                : alert.Sentence.Replace(incident.Describe([]), "", StringComparison.Ordinal)
-        ).Trim();
-    }
+    public string GetDetail(Alert alert) =>
+        alert.FindCondition(Analysis) is { } own
+        && Analysis.FindOwnIncident(own) is { } incident
+        && alert.IncidentTitle == incident.Title
+            ? Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? ""
+            : alert.Sentence;
 }

@@ -45,7 +45,7 @@ internal sealed class ClusterPoller(
     {
         await collector.CollectStatAsync(member, ct);
         publication.FlushChanges();
-        if (PolledOnce || (Publication.Analysis.Leader is not null && MajorityIsUp))
+        if (PolledOnce || (Publication.Analysis.Raft.Leader is not null && MajorityIsUp))
         {
             firstResponses.TrySetResult();
         }

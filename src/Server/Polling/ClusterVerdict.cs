@@ -31,7 +31,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Unknown, worst ?? PageMessages.CannotTell(reason));
         }
-        if (alerts.IsEmpty && analysis.Holding.All(condition => condition.Kind.HasAlert))
+        if (alerts.IsEmpty && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
             return new(
                 VerdictKind.Healthy,
@@ -75,7 +75,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         : rules.Failure.Length > 0 ? PageMessages.RuleFailed(rules.Failure)
         : !isNothingFound ? null
         : sidecar && page.Snapshot.LinearizableReadUp is false ? PageMessages.NoQuorumUnpolled
-        : !sidecar && page.Analysis is { Leader.Up: true, QuorumMargin: null, Peers.IsEmpty: false }
+        : !sidecar && page.Analysis is { Raft.Leader.Up: true, Raft.QuorumMargin: null, Raft.Peers.IsEmpty: false }
             ? PageMessages.VoterUnpolled
         : ForeignMembers.DescribeDoubt(page.Snapshot) is { } foreign ? Message.Verbatim(foreign)
         : null;

@@ -30,7 +30,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     /// <summary>While the quorum is in doubt, the switches are read at every tick to detect its loss and recovery.
     /// Other early reads are held back, since they would time out.</summary>
     private bool IsQuorumInDoubt =>
-        Analysis is { Snapshot.LinearizableReadUp: false } or { ReportedLeader: 0 } or { QuorumMargin: < 0 };
+        Analysis is { Snapshot.LinearizableReadUp: false } or { Raft.ReportedLeader: 0 } or { Raft.QuorumMargin: < 0 };
 
     /// <summary>The exporter's periodic reads, in startup order. Each runs in its own loop.</summary>
     public IEnumerable<RepeatedRead> GetRepeatedReads()
@@ -150,21 +150,21 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     {
         var due = Snapshot.At - config.SchedulerInterval + (config.PollInterval / 2);
         var hasUnlistedFailure = Analysis
-            .Health.Get(DiskHealth.Failed)
+            .Storage.Health.Get(DiskHealth.Failed)
             .Any(disk => !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id));
         return HaveCountsChanged
             || (hasUnlistedFailure && Snapshot.At - _disksListedAt >= FailureRecheckInterval)
             || (
                 config.SchedulerInterval > TimeSpan.Zero
                 && _disksListedAt <= due
-                && ProgressFacts.GetDisksInProgress(Analysis).MaxBy(disk => disk.ReadAt)?.ReadAt <= due
+                && ProgressFacts.GetDisksInProgress(Analysis.Storage).MaxBy(disk => disk.ReadAt)?.ReadAt <= due
             );
     }
 
     /// <summary>Sums the leader's disk counts by state, as doubles so that corrupt values cannot overflow.</summary>
     private (double, double, double, double, double)? CountAbnormalDisks()
     {
-        if (Analysis.Leader?.Reading?.Blobnodes is not { } blobnodes)
+        if (Analysis.Raft.Leader?.Reading?.Blobnodes is not { } blobnodes)
         {
             return null;
         }
@@ -190,14 +190,15 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
 
         var (analysis, age) = (Analysis, Snapshot.At - blobnodes.ReadAt);
         var predatesFault = analysis
-            .FindHolding(ConditionKind.DisksSilent)
-            .Concat(analysis.FindHolding(ConditionKind.ClientsCannotWrite))
-            .Any(condition => blobnodes.ReadAt < analysis.GetBegin(condition));
-        var mayHaveReturned = analysis.Hosts.Unhealthy.Any(host =>
+            .Diagnosis.FindHolding(ConditionKind.DisksSilent)
+            .Concat(analysis.Diagnosis.FindHolding(ConditionKind.ClientsCannotWrite))
+            .Any(condition => blobnodes.ReadAt < analysis.Diagnosis.GetBegin(condition));
+        var mayHaveReturned = analysis.Services.Hosts.Unhealthy.Any(host =>
             host is { Liveness: Liveness.Running or Liveness.Unknown, ExpiredSince: not null }
         );
         var mayHaveExpired =
-            analysis.Leader?.Reading?.Blobnodes?.Idcs.Any(idc => analysis.CountOffline(idc) > idc.Expired) is true;
+            analysis.Raft.Leader?.Reading?.Blobnodes?.Idcs.Any(idc => analysis.Storage.CountOffline(idc) > idc.Expired)
+            is true;
         return predatesFault
             || (mayHaveReturned && age >= HeartbeatRecheckInterval / 3)
             || (mayHaveExpired && age >= HeartbeatRecheckInterval);

@@ -46,17 +46,8 @@ internal sealed record SavedFaults(
 
     /// <summary>Adds the faults to the first analysis of a process, whose two clocks still agree.</summary>
     public ClusterAnalysis Restore(ClusterAnalysis start) =>
-        new()
-        {
-            Memory = new()
-            {
-                Paging = new(Pages, Timers),
-                HungDisks = Hangs.ToImmutableDictionary(
-                    hang => hang.Key,
-                    hang => (start.Snapshot.At - hang.Value, start.Snapshot.At)
-                ),
-            },
-            Snapshot = start.Snapshot with
+        new(
+            start.Snapshot with
             {
                 Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt),
                 DiskIo = Disks
@@ -70,7 +61,15 @@ internal sealed record SavedFaults(
                             )
                     ),
             },
-        };
+            new()
+            {
+                Paging = new(Pages, Timers),
+                HungDisks = Hangs.ToImmutableDictionary(
+                    hang => hang.Key,
+                    hang => (start.Snapshot.At - hang.Value, start.Snapshot.At)
+                ),
+            }
+        );
 }
 
 internal sealed record SavedDisk(

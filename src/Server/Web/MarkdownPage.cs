@@ -89,7 +89,7 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
             );
         var ofLeader =
             filler.Leader is { } leader ? PageMessages.LeaderWhenLoaded(leader)
-            : page.Analysis.Leader is null ? PageMessages.ReplaceLeader
+            : page.Analysis.Raft.Leader is null ? PageMessages.ReplaceLeader
             : PageMessages.ReplaceLeaderBehindProxy;
         return Markup.From(
             $"""

@@ -17,14 +17,16 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         ["SILENT"] =
             FindAddress(member, cluster.Members)
             ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(polled => !polled.Up)?.Name, cluster.Members),
-        ["LEADER"] = FindAddress(analysis.DescribeLeader()?.Member, cluster.Members),
+        ["LEADER"] = FindAddress(analysis.Raft.DescribeLeader()?.Member, cluster.Members),
         ["SCHEDULER"] = FindAddress(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),
         // The following placeholders are filled in only if there is exactly one candidate.
         ["DISK"] = GetOnly(
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
         ["BLOBNODE"] = GetOnly(
-            analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Select(host => RemovalImpact.NormalizeHost(host.Url))
+            analysis
+                .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
+                .Select(host => RemovalImpact.NormalizeHost(host.Url))
         )
             is { } unavailable
             ? FindAddress(unavailable, [])

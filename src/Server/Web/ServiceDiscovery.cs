@@ -123,18 +123,18 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
         if (role == "access")
         {
             return analysis
-                .Snapshot.Access.All.Except(analysis.Requests.Get(AccessState.LoadBalancer))
+                .Snapshot.Access.All.Except(analysis.Clients.Requests.Get(AccessState.LoadBalancer))
                 .Select(access => CreateTarget(access.Url, "", ""));
         }
         if (role == "clustermgr")
         {
             return poller
                 .Cluster.Members.Where(member =>
-                    !analysis.Members.Any(known => known.Name == member.Name && known.IsRetired)
+                    !analysis.Raft.Members.Any(known => known.Name == member.Name && known.IsRetired)
                 )
                 .Select(member => CreateTarget(member.Url, "", ""));
         }
-        return from host in analysis.Hosts.Get(role)
+        return from host in analysis.Services.Hosts.Get(role)
             where host.Liveness != Liveness.Retired && Uri.IsWellFormedUriString(host.Url, UriKind.Absolute)
             let rack = host.IsBlobnode ? FindRack(analysis.Snapshot, host) : ""
             where rack is not null

@@ -71,7 +71,7 @@ public sealed class CanaryVerdictTests
     }
 
     private static string Describe(ClusterSnapshot snapshot) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe();
+        ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe();
 
     private static ClusterSnapshot WithCanaryWrites(ClusterSnapshot snapshot, string access, string writes) =>
         writes.Aggregate(
@@ -85,7 +85,7 @@ public sealed class CanaryVerdictTests
                     null,
                     CanaryStep.Put,
                     new(Start, TimeSpan.FromMilliseconds(18), write == '+' ? "" : "broken"),
-                    ClusterAnalysis.FromSnapshot(before).IsLeaderless
+                    ClusterAnalysis.FromSnapshot(before).Diagnosis.IsLeaderless
                 )
         );
 }

@@ -110,7 +110,7 @@ public sealed class ClientWritesTests
     {
         var leader = Leading().WithSpace(Live with { Readonly = 1 });
 
-        Assert.Null(Analyse(leader with { Blobnodes = leader.Blobnodes! with { Writable = null } }).Writes);
+        Assert.Null(Analyse(leader with { Blobnodes = leader.Blobnodes! with { Writable = null } }).Clients.Writes);
     }
 
     [Theory]
@@ -174,7 +174,7 @@ public sealed class ClientWritesTests
             .WithProxies(proxies, _ => true)
             .WithProxies(proxies, proxy => live.Contains(proxy.Idc, StringComparison.Ordinal));
 
-        Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
+        Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe());
     }
 
     /// <summary>clustermgr lists a dead proxy as live for up to three minutes. If the proxy is still listed after that,
@@ -196,7 +196,7 @@ public sealed class ClientWritesTests
                 .WithProxies(proxies, _ => true, Start.AddMinutes(minutes))
         );
 
-        Assert.Equal(text, analysis.Writes!.Describe());
+        Assert.Equal(text, analysis.Clients.Writes!.Describe());
     }
 
     /// <summary>Proxies are probed directly, because clustermgr lists a dead proxy as live for up to three
@@ -220,7 +220,7 @@ public sealed class ClientWritesTests
             );
         }
 
-        Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
+        Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe());
     }
 
     /// <summary>A decommissioned IDC is recognized by having no live blobnode either.</summary>
@@ -230,7 +230,7 @@ public sealed class ClientWritesTests
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.9.1", "old")];
         var snapshot = Of("a", "b", "c").Says(0, Leading()).WithProxies(proxies, proxy => proxy.Idc == "z0");
 
-        Assert.Equal("yes", ClusterAnalysis.FromSnapshot(snapshot).Writes!.Describe());
+        Assert.Equal("yes", ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe());
     }
 
     /// <summary>Clients keep querying a removed member, because their member list is static.</summary>
@@ -263,7 +263,7 @@ public sealed class ClientWritesTests
             text,
             ClusterAnalysis
                 .FromSnapshot(Analyse(WithoutSpace(withoutSpace, leader: 1)).Snapshot.ApplyQuorum(false))
-                .Writes!.Describe()
+                .Clients.Writes!.Describe()
         );
 
     /// <summary>Members report no disks in a new cluster, and right after they have installed a raft
@@ -271,7 +271,7 @@ public sealed class ClientWritesTests
     [Fact]
     public void MemberThatReportsNoDisksIsIgnoredForTheWriteStatus()
     {
-        Assert.Null(Analyse(Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(3, 5, 1)).Writes);
+        Assert.Null(Analyse(Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(3, 5, 1)).Clients.Writes);
         Assert.Equal(
             (ClientCan.Yes, "yes"),
             DescribeWrites(Leading(), Following(2), Full(Follower(3, 5, 1).WithSpace()))
@@ -314,7 +314,7 @@ public sealed class ClientWritesTests
         Assert.True(Lasts(hung.Says(0, Leader(1, 5, [1, 3]).WithSpace(Live), at: 6)));
 
         static bool? Lasts(ClusterSnapshot snapshot) =>
-            ClusterAnalysis.FromSnapshot(snapshot).WritesByMember[1]!.IsLasting;
+            ClusterAnalysis.FromSnapshot(snapshot).Clients.WritesByMember[1]!.IsLasting;
     }
 
     private static StatReading Leading() => Leader(1, 5, [1, 2, 3]).WithSpace(Live);
@@ -336,7 +336,7 @@ public sealed class ClientWritesTests
         };
 
     private static (ClientCan Answer, string Text) DescribeWrites(params StatReading[] members) =>
-        Analyse(members).Writes is { } writes ? (writes.Answer, writes.Describe()) : default;
+        Analyse(members).Clients.Writes is { } writes ? (writes.Answer, writes.Describe()) : default;
 
     private static ClusterAnalysis Analyse(params StatReading[] members) =>
         ClusterAnalysis.FromSnapshot(

@@ -10,31 +10,31 @@ public sealed class ClusterFactsTests
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2])).Says(1, Follower(2, 5, 1));
         var analysis = ClusterAnalysis.FromSnapshot(snapshot.Says(2, Follower(3, 5, 1)));
-        Assert.Equal((2, 2), analysis.CountMembers());
-        Assert.Equal([false, false, true], analysis.Members.Select(member => member.Raft == RaftStanding.Removed));
+        Assert.Equal((2, 2), analysis.Raft.CountMembers());
+        Assert.Equal([false, false, true], analysis.Raft.Members.Select(member => member.Raft == RaftStanding.Removed));
         Assert.Equal((2, 3), Count(snapshot.Fails(2, Outcome.Refused)));
         // The leader's member list is stale, so member c may have been added in the meantime.
         Assert.Equal((2, 3), Count(analysis.Snapshot.Fails(0, Outcome.Refused, at: 60, times: 3)));
 
-        static (int, int) Count(ClusterSnapshot snapshot) => ClusterAnalysis.FromSnapshot(snapshot).CountMembers();
+        static (int, int) Count(ClusterSnapshot snapshot) => ClusterAnalysis.FromSnapshot(snapshot).Raft.CountMembers();
     }
 
     [Fact]
     public void LeaderIsTakenFromTheFollowersWhenItIsDownOrNotConfigured()
     {
         var healthy = ClusterAnalysis.FromSnapshot(Healthy());
-        Assert.Equal(new LeaderFacts("a", 1, 5, true), healthy.DescribeLeader());
-        Assert.Null(healthy.FindUnlistedLeader());
+        Assert.Equal(new LeaderFacts("a", 1, 5, true), healthy.Raft.DescribeLeader());
+        Assert.Null(healthy.Raft.FindUnlistedLeader());
 
         var silent = ClusterAnalysis.FromSnapshot(Healthy().Fails(0, Outcome.Timeout, times: 3));
-        Assert.Equal(new LeaderFacts("a", 1, 5, false), silent.DescribeLeader());
-        Assert.Null(silent.FindUnlistedLeader());
+        Assert.Equal(new LeaderFacts("a", 1, 5, false), silent.Raft.DescribeLeader());
+        Assert.Null(silent.Raft.FindUnlistedLeader());
 
         var unlisted = ClusterAnalysis.FromSnapshot(Of("b").Says(0, Follower(2, 5, 1)));
-        Assert.Equal(new LeaderFacts("a:9998", 1, 5, null), unlisted.DescribeLeader());
-        Assert.Equal("a:9998", unlisted.FindUnlistedLeader());
+        Assert.Equal(new LeaderFacts("a:9998", 1, 5, null), unlisted.Raft.DescribeLeader());
+        Assert.Equal("a:9998", unlisted.Raft.FindUnlistedLeader());
 
-        Assert.Null(ClusterAnalysis.FromSnapshot(Of("b").Says(0, Follower(2, 5, 0))).DescribeLeader());
+        Assert.Null(ClusterAnalysis.FromSnapshot(Of("b").Says(0, Follower(2, 5, 0))).Raft.DescribeLeader());
     }
 
     [Fact]
@@ -55,11 +55,11 @@ public sealed class ClusterFactsTests
         };
         var analysis = ClusterAnalysis.FromSnapshot(Of("a").Says(0, Leader(1, 5, [1]).WithSpace(z0, z1)));
 
-        Assert.Equal(19, DiskFacts.Sum(analysis, (_, idc) => DiskFacts.Usable(idc)));
-        Assert.Null(DiskFacts.Sum(analysis, (_, idc) => idc.Broken));
-        Assert.Null(DiskFacts.Sum(ClusterAnalysis.FromSnapshot(Healthy()), (_, idc) => DiskFacts.Usable(idc)));
-        Assert.Null(DiskFacts.Sum(analysis, (_, _) => long.MaxValue));
-        Assert.Equal(["blobnode"], DiskFacts.NodeTypes(analysis.Leader!.Reading).Select(node => node.Type));
+        Assert.Equal(19, DiskFacts.Sum(analysis.Storage, (_, idc) => DiskFacts.Usable(idc)));
+        Assert.Null(DiskFacts.Sum(analysis.Storage, (_, idc) => idc.Broken));
+        Assert.Null(DiskFacts.Sum(ClusterAnalysis.FromSnapshot(Healthy()).Storage, (_, idc) => DiskFacts.Usable(idc)));
+        Assert.Null(DiskFacts.Sum(analysis.Storage, (_, _) => long.MaxValue));
+        Assert.Equal(["blobnode"], DiskFacts.NodeTypes(analysis.Raft.Leader!.Reading).Select(node => node.Type));
     }
 
     [Fact]
@@ -68,8 +68,8 @@ public sealed class ClusterFactsTests
         var leader = Leader(1, 5, [Peer(1), Peer(2, match: 70), Peer(3)]);
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, leader));
 
-        Assert.Equal([0UL, 30UL, 0UL], analysis.Snapshot.Members.Select(member => analysis.GetLag(member)));
-        Assert.Equal(3, analysis.MembersUp);
+        Assert.Equal([0UL, 30UL, 0UL], analysis.Snapshot.Members.Select(member => analysis.Raft.GetLag(member)));
+        Assert.Equal(3, analysis.Raft.MembersUp);
     }
 
     [Theory]

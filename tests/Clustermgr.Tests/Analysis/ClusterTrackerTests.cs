@@ -11,7 +11,7 @@ public sealed class ClusterTrackerTests
     {
         var analysis = Play(isRead: false, (5.1, Outcome.Refused), (10.1, Outcome.Refused), (15.1, Outcome.Refused));
 
-        Assert.Equal(Cluster.Start.AddSeconds(5.1), analysis.GetBegin(Down));
+        Assert.Equal(Cluster.Start.AddSeconds(5.1), analysis.Diagnosis.GetBegin(Down));
     }
 
     [Fact]
@@ -25,7 +25,7 @@ public sealed class ClusterTrackerTests
             (20, Outcome.Refused)
         );
 
-        Assert.Equal(Cluster.Start.AddSeconds(15), analysis.GetBegin(Down));
+        Assert.Equal(Cluster.Start.AddSeconds(15), analysis.Diagnosis.GetBegin(Down));
     }
 
     [Theory]
@@ -35,7 +35,7 @@ public sealed class ClusterTrackerTests
     {
         var analysis = Play(isRead, (5.1, Outcome.Refused), (5.2, Outcome.Refused), (10, Outcome.Refused));
 
-        Assert.Equal(Cluster.Start.AddSeconds(5.2), analysis.GetBegin(Down));
+        Assert.Equal(Cluster.Start.AddSeconds(5.2), analysis.Diagnosis.GetBegin(Down));
     }
 
     private static ClusterAnalysis Play(bool isRead, params (double At, Outcome Outcome)[] answers)
@@ -52,7 +52,7 @@ public sealed class ClusterTrackerTests
             );
             if (isRead)
             {
-                Assert.Equal(ConditionState.Yes, analysis.GetState(Down));
+                Assert.Equal(ConditionState.Yes, analysis.Diagnosis.GetState(Down));
             }
         }
         return analysis;

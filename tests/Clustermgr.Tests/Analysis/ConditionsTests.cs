@@ -217,7 +217,7 @@ public sealed class ConditionsTests
                         .Fails(0, Outcome.Refused, at: 60)
                         .Says(2, Follower(3, 5, 1), at: 80)
                 )
-                .Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
+                .Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
                 .State
         );
 
@@ -242,7 +242,7 @@ public sealed class ConditionsTests
                         .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
                         .ApplyQuorum(false)
                 )
-                .Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
+                .Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
                 .Text
         );
 
@@ -259,10 +259,10 @@ public sealed class ConditionsTests
                 .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
         );
 
-        Assert.Equal(ClientCan.No, analysis.Reads?.Answer);
+        Assert.Equal(ClientCan.No, analysis.Clients.Reads?.Answer);
         Assert.Equal(
             "Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding.",
-            analysis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost).Text
+            analysis.Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost).Text
         );
     }
 
@@ -288,7 +288,7 @@ public sealed class ConditionsTests
             doWait,
             ClusterAnalysis
                 .FromSnapshot(snapshot)
-                .Conditions.Any(condition => condition.Kind == ConditionKind.HeartbeatsWait)
+                .Diagnosis.Conditions.Any(condition => condition.Kind == ConditionKind.HeartbeatsWait)
         );
     }
 
@@ -440,10 +440,13 @@ public sealed class ConditionsTests
     }
 
     private static ImmutableArray<Condition> Find(ClusterSnapshot snapshot) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Conditions;
+        ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.Conditions;
 
     internal static ConditionState GetState(ClusterSnapshot snapshot, string condition) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Conditions.First(candidate => candidate.Kind.Name == condition).State;
+        ClusterAnalysis
+            .FromSnapshot(snapshot)
+            .Diagnosis.Conditions.First(candidate => candidate.Kind.Name == condition)
+            .State;
 
     internal static void AssertHolds(ClusterSnapshot snapshot, params string[] expected) =>
         Assert.Equal(

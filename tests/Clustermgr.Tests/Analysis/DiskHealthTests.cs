@@ -66,7 +66,10 @@ public sealed class DiskHealthTests
     public void IoCountersDecideWhichDisksAreUnhealthy(string situation) =>
         Assert.Equal(
             Rows[situation].Unhealthy,
-            string.Join(", ", Analyze(situation).Health.Unhealthy.Select(disk => $"{disk.Disk.Id} {disk.Health}"))
+            string.Join(
+                ", ",
+                Analyze(situation).Storage.Health.Unhealthy.Select(disk => $"{disk.Disk.Id} {disk.Health}")
+            )
         );
 
     [Theory]
@@ -77,7 +80,7 @@ public sealed class DiskHealthTests
     [InlineData("the stale series of a repaired disk", 29, 0)]
     public void IdleSlowAndRepairedDisksDoNotCountAsOk(string situation, long ok, long unmeasured)
     {
-        var health = Analyze(situation).Health;
+        var health = Analyze(situation).Storage.Health;
 
         Assert.Equal((ok, unmeasured), (health.Count(DiskHealth.Ok), health.Count(DiskHealth.Unmeasured)));
     }
@@ -100,7 +103,7 @@ public sealed class DiskHealthTests
     [Fact]
     public void HungDiskDoesNotShowTheLatencyThatItHadBefore()
     {
-        var health = Analyze("no progress in three samples").Health;
+        var health = Analyze("no progress in three samples").Storage.Health;
 
         Assert.Equal(new(DiskHealth.Hung, BadShards: 0), health.Measure(Assert.Single(health.Unhealthy).Disk));
     }
@@ -121,7 +124,7 @@ public sealed class DiskHealthTests
 
         Assert.Equal(
             $"Writes at risk: disk 1 is hung: {shown} on 10.1.0.0:8889",
-            analysis.GetTitle(analysis.FindHolding(ConditionKind.DiskHung).Single())
+            analysis.GetTitle(analysis.Diagnosis.FindHolding(ConditionKind.DiskHung).Single())
         );
     }
 

@@ -26,8 +26,8 @@ public sealed class ForeignMemberTests
             "these members belong to different clusters: a, b (term 5, commit 100) and x (term 900, commit 100)",
             snapshot.Members[2].Detail
         );
-        Assert.Equal(("a", 1, 1UL), (analysis.Leader?.Name, analysis.Leaders, analysis.ReportedLeader));
-        Assert.Null(analysis.QuorumMargin); // node 3 is not polled
+        Assert.Equal(("a", 1, 1UL), (analysis.Raft.Leader?.Name, analysis.Raft.Leaders, analysis.Raft.ReportedLeader));
+        Assert.Null(analysis.Raft.QuorumMargin); // node 3 is not polled
     }
 
     [Theory]
@@ -43,7 +43,7 @@ public sealed class ForeignMemberTests
                 .Says(0, Leader(1, 5, [1, 2, 3]), at)
                 .Says(1, Follower(2, 5, 1), at);
             // In the first poll, the higher term could still be the result of an election that has just ended.
-            Assert.Equal(at == 5 ? null : "a", ClusterAnalysis.FromSnapshot(snapshot).Leader?.Name);
+            Assert.Equal(at == 5 ? null : "a", ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader?.Name);
             Assert.Equal(at == 5 ? Outcome.Ok : Outcome.OtherCluster, snapshot.Members[2].Outcome);
         }
         Assert.Equal(Start.AddSeconds(10), snapshot.Members[2].Since);
@@ -57,10 +57,10 @@ public sealed class ForeignMemberTests
         for (var at = 0; at <= 20; at += 5)
         {
             snapshot = snapshot.Says(2, Follower(3, 900, 1), at).Says(0, Leader(1, 5, [1, 2, 3]), at);
-            Assert.Null(ClusterAnalysis.FromSnapshot(snapshot).Leader);
+            Assert.Null(ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader);
         }
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]), 25);
-        Assert.Equal("a", ClusterAnalysis.FromSnapshot(snapshot).Leader?.Name);
+        Assert.Equal("a", ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader?.Name);
     }
 
     /// <summary>A leader whose host was frozen learns of the new term as late as a partitioned leader does.</summary>
@@ -74,7 +74,7 @@ public sealed class ForeignMemberTests
         }
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]), 45);
 
-        Assert.Equal("c", ClusterAnalysis.FromSnapshot(snapshot).Leader?.Name);
+        Assert.Equal("c", ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader?.Name);
         Assert.Equal(Outcome.Ok, snapshot.Members[2].Outcome);
     }
 
@@ -139,7 +139,7 @@ public sealed class ForeignMemberTests
             snapshot.Members[0].Detail,
             StringComparison.Ordinal
         );
-        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).FindUnlistedLeader());
+        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).Raft.FindUnlistedLeader());
     }
 
     /// <summary>Otherwise the exporter would suggest adding the foreign member's leader to the configuration.</summary>
@@ -158,7 +158,7 @@ public sealed class ForeignMemberTests
             [Outcome.OtherCluster, Outcome.Ok, Outcome.Ok],
             snapshot.Members.Select(member => member.Outcome!.Value)
         );
-        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).FindUnlistedLeader());
+        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).Raft.FindUnlistedLeader());
     }
 
     [Fact]
@@ -218,6 +218,6 @@ public sealed class ForeignMemberTests
             .Says(1, Follower(2, 5, 1), at: 5)
             .Says(2, Leader(3, 6, [1, 2, 3]), at: 8, took: 3);
 
-        Assert.Equal("c", ClusterAnalysis.FromSnapshot(elected).Leader?.Name);
+        Assert.Equal("c", ClusterAnalysis.FromSnapshot(elected).Raft.Leader?.Name);
     }
 }

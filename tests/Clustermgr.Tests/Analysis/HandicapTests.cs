@@ -37,7 +37,7 @@ public sealed class HandicapTests
         Assert.Equal(
             expected is null,
             Handicaps.IsAnyInTransition(
-                ClusterAnalysis.FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, member) })
+                ClusterAnalysis.FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, member) }).Raft
             )
         );
     }
@@ -50,7 +50,7 @@ public sealed class HandicapTests
         var leader = Leader(1, 5, [1, 2, 3]);
         var snapshot = Healthy().Says(0, leader with { Raft = leader.Raft with { Transferee = transferee } });
 
-        Assert.Equal(expected, Handicaps.IsAnyInTransition(ClusterAnalysis.FromSnapshot(snapshot)));
+        Assert.Equal(expected, Handicaps.IsAnyInTransition(ClusterAnalysis.FromSnapshot(snapshot).Raft));
     }
 
     /// <summary>Restarting the leader causes an election, which the stalled follower could win.</summary>
@@ -63,11 +63,11 @@ public sealed class HandicapTests
             NotAppliedSince = snapshot.Members[1].RequestedAt - Thresholds.AppliesWithin,
         };
 
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart[0]);
+        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart[0]);
         Assert.False(
-            ClusterAnalysis.FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, stuck) }).SafeToRestart[
-                0
-            ]
+            ClusterAnalysis
+                .FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, stuck) })
+                .Raft.SafeToRestart[0]
         );
     }
 
@@ -84,7 +84,7 @@ public sealed class HandicapTests
             "Node 4 (d:10110): node 3 answers at d:9998, the address of node 4. Correct nodeId in its configuration file.",
             ClusterAnalysis
                 .FromSnapshot(snapshot)
-                .Conditions.Single(condition => condition.Kind == ConditionKind.PeerNotReplicating)
+                .Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.PeerNotReplicating)
                 .Text
         );
     }

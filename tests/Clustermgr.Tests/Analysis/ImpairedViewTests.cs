@@ -33,5 +33,5 @@ public sealed class ImpairedViewTests
     }
 
     private static bool IsImpaired(ClusterSnapshot snapshot) =>
-        QuorumRules.IsOnlySidecarBlocked(ClusterAnalysis.FromSnapshot(snapshot));
+        QuorumRules.IsOnlySidecarBlocked(ClusterAnalysis.FromSnapshot(snapshot).Raft);
 }

@@ -8,16 +8,16 @@ public sealed class LeadershipTests
     public void LeaderIsTheMemberThatClaimsLeadershipInTheHighestTerm()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy());
-        Assert.Equal("a", analysis.Leader?.Name);
-        Assert.Equal(1, analysis.Leaders);
+        Assert.Equal("a", analysis.Raft.Leader?.Name);
+        Assert.Equal(1, analysis.Raft.Leaders);
     }
 
     [Fact]
     public void DeposedLeaderInAnOldTermIsNotTheLeader()
     {
         var cut = Healthy().Says(1, Leader(2, 6, [1, 2, 3])).Says(2, Follower(3, 6, 2));
-        Assert.Equal("b", ClusterAnalysis.FromSnapshot(cut).Leader?.Name);
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(cut).Leaders);
+        Assert.Equal("b", ClusterAnalysis.FromSnapshot(cut).Raft.Leader?.Name);
+        Assert.Equal(1, ClusterAnalysis.FromSnapshot(cut).Raft.Leaders);
     }
 
     [Fact]
@@ -25,9 +25,9 @@ public sealed class LeadershipTests
     {
         var blocked = Healthy().Says(2, Follower(3, 6, 2));
         var analysis = ClusterAnalysis.FromSnapshot(blocked);
-        Assert.Null(analysis.Leader);
-        Assert.Empty(analysis.Peers);
-        Assert.Equal(2UL, analysis.ReportedLeader);
+        Assert.Null(analysis.Raft.Leader);
+        Assert.Empty(analysis.Raft.Peers);
+        Assert.Equal(2UL, analysis.Raft.ReportedLeader);
     }
 
     [Fact]
@@ -35,16 +35,16 @@ public sealed class LeadershipTests
     {
         var dead = Healthy().Fails(0, Outcome.Refused, times: 3);
         var analysis = ClusterAnalysis.FromSnapshot(dead);
-        Assert.Null(analysis.Leader);
-        Assert.Equal(1UL, analysis.ReportedLeader);
-        Assert.False(analysis.DescribeLeader()!.Answers);
+        Assert.Null(analysis.Raft.Leader);
+        Assert.Equal(1UL, analysis.Raft.ReportedLeader);
+        Assert.False(analysis.Raft.DescribeLeader()!.Answers);
     }
 
     [Fact]
     public void DifferentLeadersInTheHighestTermAreBothCounted()
     {
         var split = Healthy().Says(2, Follower(3, 5, 2));
-        Assert.Equal(2, ClusterAnalysis.FromSnapshot(split).Leaders);
+        Assert.Equal(2, ClusterAnalysis.FromSnapshot(split).Raft.Leaders);
     }
 
     [Fact]
@@ -71,16 +71,16 @@ public sealed class LeadershipTests
     {
         const ulong term = (1UL << 60) + 1;
         var close = Of("a", "b", "c").Says(0, Leader(1, term - 1, [1, 2, 3])).Says(1, Leader(2, term, [1, 2, 3]));
-        Assert.Equal("b", ClusterAnalysis.FromSnapshot(close).Leader?.Name);
+        Assert.Equal("b", ClusterAnalysis.FromSnapshot(close).Raft.Leader?.Name);
     }
 
     [Fact]
     public void DeadMemberWithTheHighestTermStaysLeaderUntilItsResponseIsStale()
     {
         var died = Healthy().Says(1, Leader(2, 6, [1, 2, 3])).Fails(1, Outcome.Refused);
-        Assert.Null(ClusterAnalysis.FromSnapshot(died).ReportedLeader); // the others are still in the previous term
+        Assert.Null(ClusterAnalysis.FromSnapshot(died).Raft.ReportedLeader); // the others are still in the previous term
         Assert.Equal(2UL, died.LastNamedLeader);
         // The higher term counts until the dead member's last response is stale.
-        Assert.Equal("b", ClusterAnalysis.FromSnapshot(died).Leader?.Name);
+        Assert.Equal("b", ClusterAnalysis.FromSnapshot(died).Raft.Leader?.Name);
     }
 }

@@ -88,7 +88,7 @@ public sealed class MemberHealthTests
     {
         var row = Rows[situation];
 
-        var health = ClusterAnalysis.FromSnapshot(row.Snapshot).Members[2];
+        var health = ClusterAnalysis.FromSnapshot(row.Snapshot).Raft.Members[2];
 
         Assert.Equal((row.Http, row.Raft, row.BlocksHeartbeats), (health.Http, health.Raft, health.BlocksHeartbeats));
     }

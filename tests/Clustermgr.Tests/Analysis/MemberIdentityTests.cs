@@ -68,15 +68,15 @@ public sealed class MemberIdentityTests
         var mistaken = Of("a", "b", "c").Says(first, body).Says(second, body).Says(2, Follower(3, 5, 1));
         Assert.Equal([Outcome.Ok, Outcome.Ok, Outcome.Ok], mistaken.Members.Select(member => member.Outcome!.Value));
         var analysis = ClusterAnalysis.FromSnapshot(mistaken);
-        Assert.Equal(1UL, analysis.Leader?.NodeId);
+        Assert.Equal(1UL, analysis.Raft.Leader?.NodeId);
         // One voter cannot be identified, so the quorum margin is unknown.
-        Assert.Equal((1, 3, null), (analysis.Leaders, analysis.Voters, analysis.QuorumMargin));
-        Assert.Equal([null, null, false], analysis.SafeToRestart);
+        Assert.Equal((1, 3, null), (analysis.Raft.Leaders, analysis.Raft.Voters, analysis.Raft.QuorumMargin));
+        Assert.Equal([null, null, false], analysis.Raft.SafeToRestart);
 
         var healed = mistaken.Says(1, Follower(2, 5, 1)).Says(0, Elsewhere);
         Assert.Equal([Outcome.Ok, Outcome.Ok, Outcome.Ok], healed.Members.Select(member => member.Outcome!.Value));
         Assert.Equal([1UL, 2UL, 3UL], healed.Members.Select(member => member.NodeId!.Value));
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(healed).QuorumMargin);
+        Assert.Equal(1, ClusterAnalysis.FromSnapshot(healed).Raft.QuorumMargin);
         Assert.Equal([0, 0, 0], healed.Members.Select(member => member.LeaderChanges));
         Assert.Equal(Outcome.Forwarded, healed.Says(1, Elsewhere).Members[1].Outcome); // b's ID is known now
     }
@@ -145,7 +145,7 @@ public sealed class MemberIdentityTests
     {
         var body = Follower(2, 5, 1);
         var cluster = Of("a", "b", "alias").Says(0, LeaderBody).Says(1, body).Says(2, body);
-        Assert.Null(ClusterAnalysis.FromSnapshot(cluster).QuorumMargin); // node 3 is not polled
+        Assert.Null(ClusterAnalysis.FromSnapshot(cluster).Raft.QuorumMargin); // node 3 is not polled
     }
 
     [Fact]

@@ -8,16 +8,19 @@ public sealed class QuorumTests
     public void HealthyClusterOfThreeHasAQuorumMarginOfOne()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy());
-        Assert.Equal((3, 3, 2, 1), (analysis.MemberCount, analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
-        Assert.Equal([true, true, true], analysis.SafeToRestart);
+        Assert.Equal(
+            (3, 3, 2, 1),
+            (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin)
+        );
+        Assert.Equal([true, true, true], analysis.Raft.SafeToRestart);
     }
 
     [Fact]
     public void OnlyTheDeadMemberIsSafeToRestartWhenOneOfThreeIsDown()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Fails(2, Outcome.Refused, times: 3));
-        Assert.Equal(0, analysis.QuorumMargin);
-        Assert.Equal([false, false, true], analysis.SafeToRestart);
+        Assert.Equal(0, analysis.Raft.QuorumMargin);
+        Assert.Equal([false, false, true], analysis.Raft.SafeToRestart);
     }
 
     /// <summary>The leader reports a dead member as active for up to 20 s, and the node ID of member c is still
@@ -29,7 +32,7 @@ public sealed class QuorumTests
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1)).Fails(2, outcome);
 
-        Assert.Equal([isSafe, isSafe], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart[..2]);
+        Assert.Equal([isSafe, isSafe], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart[..2]);
     }
 
     /// <summary>Node 3 is configured twice: its first address is down, and its second address responds.</summary>
@@ -43,7 +46,7 @@ public sealed class QuorumTests
             .Fails(2, Outcome.Refused, times: 3)
             .Says(3, Follower(3, 5, 1));
 
-        Assert.Equal([true, true], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart[..2]);
+        Assert.Equal([true, true], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart[..2]);
     }
 
     [Fact]
@@ -54,8 +57,8 @@ public sealed class QuorumTests
             .Fails(2, Outcome.Refused, times: 3)
             .Says(0, Follower(1, 5, 0));
         var analysis = ClusterAnalysis.FromSnapshot(lost);
-        Assert.Equal((3, 2, -1), (analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
-        Assert.Equal([false, false, false], analysis.SafeToRestart);
+        Assert.Equal((3, 2, -1), (analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
+        Assert.Equal([false, false, false], analysis.Raft.SafeToRestart);
     }
 
     /// <summary>A working voter may reject the exporter's secret, or be behind a firewall.</summary>
@@ -71,9 +74,9 @@ public sealed class QuorumTests
 
         var analysis = ClusterAnalysis.FromSnapshot(snapshot.ApplyQuorum(true));
 
-        Assert.Equal(0, analysis.QuorumMargin);
+        Assert.Equal(0, analysis.Raft.QuorumMargin);
         Assert.Contains(
-            analysis.Conditions,
+            analysis.Diagnosis.Conditions,
             condition => condition is { Kind.Name: "no_quorum_margin", State: ConditionState.Yes }
         );
     }
@@ -89,8 +92,11 @@ public sealed class QuorumTests
                 .Says(2, Follower(3, 5, 1))
                 .Says(3, Follower(4, 5, 1))
         );
-        Assert.Equal((4, 3, 2, 1), (analysis.MemberCount, analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
-        Assert.Equal(true, analysis.SafeToRestart[3]);
+        Assert.Equal(
+            (4, 3, 2, 1),
+            (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin)
+        );
+        Assert.Equal(true, analysis.Raft.SafeToRestart[3]);
     }
 
     [Theory]
@@ -106,7 +112,7 @@ public sealed class QuorumTests
             snapshot = snapshot.Says((int)id - 1, Follower(id, 5, 1));
         }
         var analysis = ClusterAnalysis.FromSnapshot(snapshot);
-        Assert.Equal((quorum, margin), (analysis.Quorum, analysis.QuorumMargin));
+        Assert.Equal((quorum, margin), (analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
     }
 
     [Fact]
@@ -114,8 +120,8 @@ public sealed class QuorumTests
     {
         var reading = Leader(1, 5, [Peer(1, match: 5000), Peer(2, match: 5000), Peer(3, match: 100)], commit: 5000);
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, reading));
-        Assert.Equal([false, false, true], analysis.SafeToRestart);
-        Assert.Equal(4900UL, analysis.Peers[2].LagEntries);
+        Assert.Equal([false, false, true], analysis.Raft.SafeToRestart);
+        Assert.Equal(4900UL, analysis.Raft.Peers[2].LagEntries);
     }
 
     /// <summary>A new leader starts with match index 0 for each peer, and it stays 0 for a dead peer.</summary>
@@ -129,14 +135,14 @@ public sealed class QuorumTests
             commit: 5000
         );
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, reading));
-        Assert.Equal([0UL, 0UL, null], analysis.Peers.Select(peer => peer.LagEntries));
+        Assert.Equal([0UL, 0UL, null], analysis.Raft.Peers.Select(peer => peer.LagEntries));
     }
 
     [Fact]
     public void PartitionedFollowerMakesRestartingTheOthersUnsafe() =>
         Assert.Equal(
             [false, false, true],
-            ClusterAnalysis.FromSnapshot(Healthy().Says(2, Follower(3, 5, 0))).SafeToRestart
+            ClusterAnalysis.FromSnapshot(Healthy().Says(2, Follower(3, 5, 0))).Raft.SafeToRestart
         );
 
     [Fact]
@@ -145,42 +151,48 @@ public sealed class QuorumTests
         var analysis = ClusterAnalysis.FromSnapshot(
             Of("a", "b", "c").Says(0, Follower(1, 5, 0)).Fails(1, Outcome.Refused).Fails(2, Outcome.Refused)
         );
-        Assert.Equal((null, null, null), (analysis.MemberCount, analysis.Voters, analysis.QuorumMargin));
-        Assert.Equal([null, null, null], analysis.SafeToRestart);
+        Assert.Equal((null, null, null), (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.QuorumMargin));
+        Assert.Equal([null, null, null], analysis.Raft.SafeToRestart);
     }
 
     [Fact]
     public void QuorumMarginIsUnknownUntilEveryMemberWasPolled()
     {
         var first = ClusterAnalysis.FromSnapshot(Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])));
-        Assert.Null(first.QuorumMargin);
-        Assert.All(first.SafeToRestart, safe => Assert.Null(safe));
+        Assert.Null(first.Raft.QuorumMargin);
+        Assert.All(first.Raft.SafeToRestart, safe => Assert.Null(safe));
     }
 
     [Fact]
     public void PartitionedVoterDoesNotCountForTheQuorumMargin()
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0));
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(cut).QuorumMargin);
-        Assert.Equal(-1, ClusterAnalysis.FromSnapshot(cut.Fails(1, Outcome.Refused)).QuorumMargin);
+        Assert.Equal(0, ClusterAnalysis.FromSnapshot(cut).Raft.QuorumMargin);
+        Assert.Equal(-1, ClusterAnalysis.FromSnapshot(cut.Fails(1, Outcome.Refused)).Raft.QuorumMargin);
     }
 
     [Fact]
     public void MemberWaitingForAnElectionIsNotPartitioned()
     {
         var leaderGone = Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)); // b still reports a as leader
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(leaderGone).QuorumMargin);
+        Assert.Equal(0, ClusterAnalysis.FromSnapshot(leaderGone).Raft.QuorumMargin);
     }
 
     [Fact]
     public void MemberPolledBeforeTheElectionIsNotPartitioned()
     {
         var elected = Healthy().Says(2, Leader(3, 6, [1, 2, 3]), at: 5);
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected).QuorumMargin);
-        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(elected).SafeToRestart);
+        Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected).Raft.QuorumMargin);
+        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(elected).Raft.SafeToRestart);
         // A member that was polled in the same tick or earlier may not know of the election yet.
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 5.004)).QuorumMargin);
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected.Says(1, Follower(2, 5, 0), at: 7, took: 3)).QuorumMargin);
+        Assert.Equal(
+            1,
+            ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 5.004)).Raft.QuorumMargin
+        );
+        Assert.Equal(
+            1,
+            ClusterAnalysis.FromSnapshot(elected.Says(1, Follower(2, 5, 0), at: 7, took: 3)).Raft.QuorumMargin
+        );
     }
 
     [Fact]
@@ -188,8 +200,8 @@ public sealed class QuorumTests
     {
         var elected = Healthy().Says(1, Leader(2, 6, [1, 2, 3]), at: 5).Says(2, Follower(3, 6, 2), at: 5);
         var deposed = ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 10));
-        Assert.Equal(0, deposed.QuorumMargin);
-        Assert.Equal([true, false, false], deposed.SafeToRestart);
+        Assert.Equal(0, deposed.Raft.QuorumMargin);
+        Assert.Equal([true, false, false], deposed.Raft.SafeToRestart);
     }
 
     [Fact]
@@ -197,9 +209,9 @@ public sealed class QuorumTests
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0), at: 5);
         var elected = cut.Says(1, Leader(2, 6, [1, 2, 3]), at: 10);
-        Assert.Equal(0, Track(cut, elected).QuorumMargin);
-        Assert.Equal(0, Track(cut, elected, elected.Says(1, Leader(2, 7, [1, 2, 3]), at: 15)).QuorumMargin);
-        Assert.Equal(1, Track(cut, elected, elected.Says(2, Follower(3, 6, 2), at: 15)).QuorumMargin);
+        Assert.Equal(0, Track(cut, elected).Raft.QuorumMargin);
+        Assert.Equal(0, Track(cut, elected, elected.Says(1, Leader(2, 7, [1, 2, 3]), at: 15)).Raft.QuorumMargin);
+        Assert.Equal(1, Track(cut, elected, elected.Says(2, Follower(3, 6, 2), at: 15)).Raft.QuorumMargin);
     }
 
     [Fact]
@@ -210,7 +222,7 @@ public sealed class QuorumTests
             .Says(1, Follower(2, 5, 0), at: 5)
             .Says(2, Follower(3, 5, 0), at: 5);
         var elected = ClusterAnalysis.FromSnapshot(leaderless.Says(1, Leader(2, 6, [1, 2, 3]), at: 10));
-        Assert.Equal(0, elected.QuorumMargin);
+        Assert.Equal(0, elected.Raft.QuorumMargin);
     }
 
     [Fact]
@@ -220,7 +232,7 @@ public sealed class QuorumTests
             .Says(2, Follower(3, 5, 0))
             .Says(0, Leader(1, 6, [1, 2, 3]))
             .Says(1, Follower(2, 6, 1));
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(first).QuorumMargin);
+        Assert.Equal(0, ClusterAnalysis.FromSnapshot(first).Raft.QuorumMargin);
     }
 
     [Fact]
@@ -229,8 +241,8 @@ public sealed class QuorumTests
         var blind = ClusterAnalysis.FromSnapshot(
             Healthy().Fails(0, Outcome.Timeout).Fails(1, Outcome.Timeout).Fails(2, Outcome.Timeout)
         );
-        Assert.Null(blind.QuorumMargin);
-        Assert.Equal([null, null, null], blind.SafeToRestart);
+        Assert.Null(blind.Raft.QuorumMargin);
+        Assert.Equal([null, null, null], blind.Raft.SafeToRestart);
     }
 
     [Fact]
@@ -239,7 +251,7 @@ public sealed class QuorumTests
         var analysis = ClusterAnalysis.FromSnapshot(
             Of("a", "b").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1))
         );
-        Assert.Equal((3, null), (analysis.Voters, analysis.QuorumMargin));
+        Assert.Equal((3, null), (analysis.Raft.Voters, analysis.Raft.QuorumMargin));
     }
 
     [Fact]
@@ -248,10 +260,10 @@ public sealed class QuorumTests
         var analysis = ClusterAnalysis.FromSnapshot(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1)));
         Assert.Equal(
             (null, null, null, null),
-            (analysis.MemberCount, analysis.Voters, analysis.Quorum, analysis.QuorumMargin)
+            (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin)
         );
-        Assert.Null(analysis.SafeToRestart[0]);
-        Assert.Null(analysis.Leader);
+        Assert.Null(analysis.Raft.SafeToRestart[0]);
+        Assert.Null(analysis.Raft.Leader);
     }
 
     [Fact]
@@ -260,15 +272,15 @@ public sealed class QuorumTests
         var analysis = ClusterAnalysis.FromSnapshot(
             Of(Rules with { Sidecar = true }, "a").Says(0, Leader(1, 5, [1, 2, 3]))
         );
-        Assert.Equal((3, 2, null), (analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
-        Assert.Equal(true, analysis.SafeToRestart[0]);
+        Assert.Equal((3, 2, null), (analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
+        Assert.Equal(true, analysis.Raft.SafeToRestart[0]);
     }
 
     [Fact]
     public void RemovedMemberThatStillReportsALeaderIsNotAVoter()
     {
         var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, Leader(1, 5, [1, 2])));
-        Assert.Equal((2, 2, 0), (analysis.Voters, analysis.Quorum, analysis.QuorumMargin));
+        Assert.Equal((2, 2, 0), (analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
     }
 
     /// <summary>A leader initially reports a new voter as active, and keeps the peer entry of a crashed
@@ -282,6 +294,6 @@ public sealed class QuorumTests
             .Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(4, match: match)]))
             .Says(1, Follower(2, 5, 1));
 
-        Assert.Equal([expected, expected], ClusterAnalysis.FromSnapshot(snapshot).SafeToRestart);
+        Assert.Equal([expected, expected], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart);
     }
 }

@@ -42,7 +42,7 @@ public sealed class RecordedWritesTests
                     : snapshot.Says(index, StatParser.Parse(Encoding.UTF8.GetBytes(body), out _)!, at);
             }
             snapshots.Add(snapshot);
-            var verdict = Track(snapshots).Writes!.Describe();
+            var verdict = Track(snapshots).Clients.Writes!.Describe();
             if (verdicts.Count == 0 || verdicts[^1].Split(' ', 2)[1] != verdict)
             {
                 verdicts.Add($"{moment.Key:0} {verdict}");

@@ -30,12 +30,7 @@ public sealed class StorageConditionsTests
         var snapshot = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1");
 
         var clients = new ClientAnswer(ClientCan.Sometimes, WriteObstacle.Proxies, [idc]);
-        var analysis = new ClusterAnalysis
-        {
-            Snapshot = snapshot,
-            Writes = clients,
-            Reads = clients,
-        };
+        var analysis = Stages.Analyze(snapshot, clients: stage => stage with { Writes = clients, Reads = clients });
 
         Assert.Equal(title, analysis.Incidents[0].Title);
     }
@@ -50,10 +45,10 @@ public sealed class StorageConditionsTests
 
         var listed = asked.CarryOverTo(Of("a", "b", "c"))!;
 
-        Assert.Empty(ClusterAnalysis.FromSnapshot(listed).FindIdcsWithoutProxy());
+        Assert.Empty(ClusterAnalysis.FromSnapshot(listed).Services.FindIdcsWithoutProxy());
         Assert.Equal(
             ["z0"],
-            ClusterAnalysis.FromSnapshot(listed.WithProxies(proxies, _ => false)).FindIdcsWithoutProxy()
+            ClusterAnalysis.FromSnapshot(listed.WithProxies(proxies, _ => false)).Services.FindIdcsWithoutProxy()
         );
     }
 

@@ -38,14 +38,14 @@ internal static class Allocations
             time
         ));
         var collector = new ClusterCollector([.. clients], state, clock);
-        var leader = known.Analysis.Leader is { } leading
+        var leader = known.Analysis.Raft.Leader is { } leading
             ? known.Snapshot.Members.ToList().FindIndex(member => member.Name == leading.Name)
             : throw new InvalidOperationException("the simulated cluster has no leader");
         var answers = 0;
         return Measure(() =>
         {
             collector.CollectStatAsync(leader, CancellationToken.None).GetAwaiter().GetResult();
-            if (++answers % 3 == 0 && state.Analysis.Conditions.IsEmpty)
+            if (++answers % 3 == 0 && state.Analysis.Diagnosis.Conditions.IsEmpty)
             {
                 throw new InvalidOperationException("no condition was decided");
             }

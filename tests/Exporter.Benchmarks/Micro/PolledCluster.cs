@@ -47,7 +47,7 @@ internal static class PolledCluster
             )
             .GetAwaiter()
             .GetResult();
-        return state.Analysis is { Leader: not null, QuorumMargin: > 0 }
+        return state.Analysis is { Raft.Leader: not null, Raft.QuorumMargin: > 0 }
             ? state
             : throw new InvalidOperationException($"the simulated cluster {number} is not healthy");
     }

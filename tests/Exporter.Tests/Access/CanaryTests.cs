@@ -274,7 +274,7 @@ public sealed class CanaryTests : IDisposable
         await _canary.TryAsync(Ct);
 
         Assert.Equal("it serves cluster 1, and not 7", Record.InconclusiveReason);
-        Assert.Null(_state.Analysis.Writes);
+        Assert.Null(_state.Analysis.Clients.Writes);
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public sealed class PrintedCommandTests
             .Select(text => AlertTexts.Render(text.Value, context))
             .Concat(
                 Enum.GetValues<RemediationAction>()
-                    .Select(action => CommandText.GetCommand(new(action, GetTarget(action)), polled.Analysis))
+                    .Select(action => CommandText.GetCommand(new(action, GetTarget(action)), polled.Analysis.Services))
             )
             .Except([""])
             .ToList();

@@ -131,7 +131,9 @@ public sealed class AdviceTests
         Assert.Equal(RemediationAction.Wait, Assert.Single(incident.Remediation).Action);
         Assert.Matches(
             @"^waits for \d+ active volumes",
-            ProgressFacts.DescribeOutlook(analysis, ProgressFacts.GetDisksInProgress(analysis).Single()).ToString()
+            ProgressFacts
+                .DescribeOutlook(analysis.Storage, ProgressFacts.GetDisksInProgress(analysis.Storage).Single())
+                .ToString()
         );
     }
 
@@ -161,7 +163,7 @@ public sealed class AdviceTests
     private static string? FindCause(ClusterAnalysis analysis, string condition) =>
         analysis
             .FindIncident(
-                analysis.Conditions.Single(candidate =>
+                analysis.Diagnosis.Conditions.Single(candidate =>
                     candidate.Kind.Name == condition && candidate.State == ConditionState.Yes
                 )
             )
@@ -234,7 +236,7 @@ public sealed class AdviceTests
         var analysis = Play("4:00", $"0:10 disk 5 broken; 2:00 {fault}", "jobs=60");
 
         Assert.False(analysis.Snapshot.Scheduler.LeaderAnswers);
-        Assert.False(analysis.Holds(ConditionKind.SchedulerLeaderDown));
+        Assert.False(analysis.Diagnosis.Holds(ConditionKind.SchedulerLeaderDown));
     }
 
     [Fact]
@@ -256,7 +258,9 @@ public sealed class AdviceTests
                 IncidentTable.Create(["hung", "4:00", "", steps, "canary hosts=4 disks=1 step=5"]),
                 watch: (_, analysis) =>
                     causes.UnionWith(
-                        analysis.FindHolding(ConditionKind.CanaryCannotWrite).Select(_ => analysis.Incidents[0].Cause)
+                        analysis
+                            .Diagnosis.FindHolding(ConditionKind.CanaryCannotWrite)
+                            .Select(_ => analysis.Incidents[0].Cause)
                     )
             );
         }

@@ -111,7 +111,7 @@ public sealed partial class CatalogTests
         var decided = new HashSet<ConditionKind>();
         IncidentRun.Play(
             IncidentTable.Create(["healthy", "1:00", "", "0:00 readonly 1 off"]),
-            watch: (_, analysis) => decided.UnionWith(analysis.Conditions.Select(condition => condition.Kind))
+            watch: (_, analysis) => decided.UnionWith(analysis.Diagnosis.Conditions.Select(condition => condition.Kind))
         );
 
         Assert.All(

@@ -86,7 +86,7 @@ public sealed class ClientErrorTests
     public void WithoutTrafficTheShareOfFailuresIsUnknown(int traffic, double? share) =>
         Assert.Equal(
             (3.0 * traffic, share),
-            Analyze($"0:00 traffic {traffic}").Requests.GetRate(requests => requests.Writes)
+            Analyze($"0:00 traffic {traffic}").Clients.Requests.GetRate(requests => requests.Writes)
         );
 
     private static ClusterAnalysis Analyze(string steps)

@@ -59,7 +59,9 @@ public sealed class EndingAlertTests
             var at = evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow());
             evaluator.Evaluate(at, isComplete: true);
             var holds = running
-                .Analysis!.Conditions.Where(condition => condition is { State: ConditionState.Yes, Text: not "" })
+                .Analysis!.Diagnosis.Conditions.Where(condition =>
+                    condition is { State: ConditionState.Yes, Text: not "" }
+                )
                 .Select(condition => condition.Text.Trim())
                 .ToHashSet(StringComparer.Ordinal);
             earlier.UnionWith(holds);

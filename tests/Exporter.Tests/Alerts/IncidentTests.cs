@@ -28,7 +28,7 @@ public sealed class IncidentTests
                     incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle)
                 );
 
-                foreach (var condition in analysis.Holding.Where(condition => condition.Text.Length > 0))
+                foreach (var condition in analysis.Diagnosis.Holding.Where(condition => condition.Text.Length > 0))
                 {
                     var description = analysis.Describe(condition);
                     Assert.InRange(description.Length, 1, 400);
@@ -234,7 +234,9 @@ public sealed class IncidentTests
     private static string Describe(Incident incident, ClusterAnalysis analysis)
     {
         var explained = analysis
-            .Conditions.Where(condition => condition.State == ConditionState.Yes && incident.Explains(condition))
+            .Diagnosis.Conditions.Where(condition =>
+                condition.State == ConditionState.Yes && incident.Explains(condition)
+            )
             .Select(condition => $"{condition.Kind.Name} {condition.Subject.Member}{condition.Subject.Idc}".TrimEnd())
             .Distinct();
         return $"""

@@ -83,7 +83,7 @@ public sealed class OneOffCheckTests
         _fixture.Clock.Advance(TimeSpan.FromMinutes(10));
         Assert.Contains(
             "they were last read <time",
-            $"{TaskTables.Services(exporter.Analysis!)}",
+            $"{TaskTables.Services(exporter.Analysis.Services!)}",
             StringComparison.Ordinal
         );
         exporter.Stop();

@@ -120,7 +120,7 @@ public sealed class StatusPollTests
             [ExitCodes.CannotTell, ExitCodes.Findings],
             reports.Select(report => new ExitRule(Severity.Ticket).GetCode(report))
         );
-        Assert.Equal("a:9998", reports[1].Analysis.Leader?.Name);
+        Assert.Equal("a:9998", reports[1].Analysis.Raft.Leader?.Name);
         Assert.Equal(["Error: a poll failed because of a bug in this program; please report it"], _fixture.Log.Lines);
     }
 

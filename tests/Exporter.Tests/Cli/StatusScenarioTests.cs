@@ -217,7 +217,7 @@ public sealed class StatusScenarioTests
         cluster.Kill(3);
         var report = Judge(fixture, cluster) with
         {
-            Impact = new(ClusterDiagram.Cluster("1L"), [], []),
+            Impact = new(ClusterDiagram.Cluster("1L").Volumes, [], []),
             Alerts = Alert("DiskBroken", "prod-z0", "warning"),
         };
 
@@ -385,7 +385,7 @@ public sealed class StatusScenarioTests
             new ExitRule(Severity.Ticket).GetCode(
                 Judge(fixture, cluster) with
                 {
-                    Impact = new(ClusterDiagram.Cluster("1L"), [], []),
+                    Impact = new(ClusterDiagram.Cluster("1L").Volumes, [], []),
                 }
             );
     }

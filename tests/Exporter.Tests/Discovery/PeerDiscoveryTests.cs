@@ -34,7 +34,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         var (config, registry) = await StartAsync(beside);
         await using var _ = config;
 
-        var analysis = await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
+        var analysis = await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
         Assert.Equal(
             Enumerable.Range(1, 3).Select(i => i == beside ? $"cm-{i}:9998" : $"10.0.0.{i}:9998").Order(),
@@ -74,7 +74,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     {
         using var folder = new TempFolder();
         var (before, registry) = await StartAsync(1, storage: folder.Path);
-        await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
+        await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
         await before.DisposeAsync();
         await registry.StopAsync();
         _cluster.Kill(2);
@@ -94,10 +94,10 @@ public sealed class PeerDiscoveryTests : IDisposable
     {
         var (config, registry) = await StartAsync(3);
         await using var _ = config;
-        await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
+        await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
         _cluster.Isolate(3);
-        await RunUntilAsync(registry, analysis => analysis.QuorumMargin < 0 && analysis.ReportedLeader == 0);
+        await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin < 0 && analysis.Raft.ReportedLeader == 0);
 
         var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Pages, Samples.NoOwnLines)));
         Assert.Contains("cm-3:9998 responds but reports no leader.", page, StringComparison.Ordinal);
@@ -122,7 +122,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         var (config, registry) = await StartAsync(1, stranger: strangers);
         await using var _ = config;
 
-        var analysis = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.VoterMismatch));
+        var analysis = await RunUntilAsync(registry, analysis => analysis.Diagnosis.Holds(ConditionKind.VoterMismatch));
 
         Assert.Contains(
             $"Warning: not all members of prod are found: node 3 (raft 10.0.0.3:10110) was not polled: {why}; list all "
@@ -140,7 +140,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     {
         using var folder = new TempFolder();
         var (config, registry) = await StartAsync(1, storage: folder.Path);
-        await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
+        await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
         if (whileStopped)
         {
             await config.DisposeAsync();
@@ -179,11 +179,11 @@ public sealed class PeerDiscoveryTests : IDisposable
 
         await RunUntilAsync(
             registry,
-            analysis => analysis.Holds(ConditionKind.MemberDown, new(Member: "10.0.0.3:9998"))
+            analysis => analysis.Diagnosis.Holds(ConditionKind.MemberDown, new(Member: "10.0.0.3:9998"))
         );
         _cluster.Kill(2);
 
-        var lost = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.QuorumLost));
+        var lost = await RunUntilAsync(registry, analysis => analysis.Diagnosis.Holds(ConditionKind.QuorumLost));
         Assert.Equal(
             ["10.0.0.2:9998", "10.0.0.3:9998"],
             lost.Incidents[0].Remediation.SelectMany(step => step.Targets).Order()
@@ -205,26 +205,26 @@ public sealed class PeerDiscoveryTests : IDisposable
                 : null;
         var (config, registry) = await StartAsync(beside);
         await using var _ = config;
-        await RunUntilAsync(registry, analysis => isClosed || analysis.QuorumMargin == 1);
+        await RunUntilAsync(registry, analysis => isClosed || analysis.Raft.QuorumMargin == 1);
         isClosed = true;
         var closedAt = _clock.GetUtcNow();
 
-        var alone = await RunUntilAsync(registry, analysis => analysis.Holds(ConditionKind.VoterMismatch));
+        var alone = await RunUntilAsync(registry, analysis => analysis.Diagnosis.Holds(ConditionKind.VoterMismatch));
 
         // A follower's sidecar must detect the mismatch before NoLeader would fire, at 45 s.
         Assert.InRange((_clock.GetUtcNow() - closedAt).TotalSeconds, 0, beside == 1 ? 75 : 45);
         Assert.Empty(alone.Incidents);
         Assert.StartsWith(
             $"The sidecar of cm-{beside}:9998 cannot reach node {3 - beside} (10.0.0.{3 - beside}:",
-            alone.Conditions.Single(condition => condition.Kind == ConditionKind.VoterMismatch).Text,
+            alone.Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.VoterMismatch).Text,
             StringComparison.Ordinal
         );
         isClosed = false;
         await RunUntilAsync(
             registry,
             analysis =>
-                analysis is { QuorumMargin: 1, Snapshot.Members.Length: 3 }
-                && !analysis.Holds(ConditionKind.VoterMismatch)
+                analysis is { Raft.QuorumMargin: 1, Snapshot.Members.Length: 3 }
+                && !analysis.Diagnosis.Holds(ConditionKind.VoterMismatch)
         );
         await registry.StopAsync();
     }
@@ -238,7 +238,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         var analysis = await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(40));
 
         Assert.DoesNotContain(_requests, url => url is { Port: 9998, Host: not "10.0.0.1" });
-        Assert.False(analysis.Holds(ConditionKind.VoterMismatch));
+        Assert.False(analysis.Diagnosis.Holds(ConditionKind.VoterMismatch));
         await registry.StopAsync();
     }
 
@@ -269,7 +269,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     {
         var (config, registry) = await StartAsync(2);
         await using var _ = config;
-        await RunUntilAsync(registry, analysis => analysis.QuorumMargin == 1);
+        await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
         var cluster = JsonNode.Parse(Web.ApiAnswers.AskCluster(registry, "/api/v1/clusters/prod"))!["cluster"]!;
 

@@ -91,10 +91,7 @@ public sealed class ClusterPageTests
 
         var page = Samples.Scrape(
             MetricsFormat.Text004,
-            new ClusterAnalysis
-            {
-                Snapshot = Samples.Snapshot("c") with { Disks = Samples.DisksRead(false, [.. disks]) },
-            }
+            new ClusterAnalysis(Samples.Snapshot("c") with { Disks = Samples.DisksRead(false, [.. disks]) })
         );
 
         Assert.Equal(500, page.All("clustermgr_disk_info").Count());
@@ -110,9 +107,8 @@ public sealed class ClusterPageTests
             Blobnodes = new SpaceReading { Idcs = [new IdcReading { Idc = evil, Total = 3 }] },
         };
         var leader = Samples.Member(evil) with { Outcome = Outcome.Ok, Reading = stat };
-        var analysis = new ClusterAnalysis
-        {
-            Snapshot = Samples.Snapshot(evil, leader) with
+        var analysis = Stages.Analyze(
+            Samples.Snapshot(evil, leader) with
             {
                 Switches = [new(evil, null, null, null)],
                 Disks = Samples.DisksRead(
@@ -121,26 +117,30 @@ public sealed class ClusterPageTests
                 ),
                 Services = Samples.ServicesRead(new ServiceCount(evil, evil, 1, 1)),
             },
-            Leader = leader,
-            Peers =
-            [
-                new(
-                    new PeerReading
-                    {
-                        Id = 2,
-                        Host = evil,
-                        State = PeerState.Probe,
-                        Match = 1,
-                    },
-                    false,
-                    null
-                )
+            leader: leader,
+            raft: stage =>
+                stage with
                 {
-                    LagEntries = 1,
-                    Active = true,
-                },
-            ],
-        };
+                    Peers =
+                    [
+                        new(
+                            new PeerReading
+                            {
+                                Id = 2,
+                                Host = evil,
+                                State = PeerState.Probe,
+                                Match = 1,
+                            },
+                            false,
+                            null
+                        )
+                        {
+                            LagEntries = 1,
+                            Active = true,
+                        },
+                    ],
+                }
+        );
 
         foreach (var format in Enum.GetValues<MetricsFormat>())
         {
@@ -154,7 +154,7 @@ public sealed class ClusterPageTests
     }
 
     private static ScrapedPage Render(MemberRecord member) =>
-        Samples.Scrape(MetricsFormat.Text004, new ClusterAnalysis { Snapshot = Samples.Snapshot("c", member) });
+        Samples.Scrape(MetricsFormat.Text004, new ClusterAnalysis(Samples.Snapshot("c", member)));
 
     private static ScrapedPage OfLeader(SpaceReading? shardnodes)
     {
@@ -163,9 +163,6 @@ public sealed class ClusterPageTests
             Outcome = Outcome.Ok,
             Reading = Samples.Stat(1) with { Shardnodes = shardnodes },
         };
-        return Samples.Scrape(
-            MetricsFormat.Text004,
-            new ClusterAnalysis { Snapshot = Samples.Snapshot("c", leader), Leader = leader }
-        );
+        return Samples.Scrape(MetricsFormat.Text004, Stages.Analyze(Samples.Snapshot("c", leader), leader: leader));
     }
 }

@@ -33,7 +33,7 @@ public sealed class GoldenPageTests
     [Fact]
     public void ClusterExposesOnlyZeroCountersBeforeItsFirstPoll()
     {
-        var analysis = new ClusterAnalysis { Snapshot = Samples.Snapshot("new", Samples.Member("a:1")) };
+        var analysis = new ClusterAnalysis(Samples.Snapshot("new", Samples.Member("a:1")));
 
         var page = Samples.Scrape(MetricsFormat.Text004, analysis);
 

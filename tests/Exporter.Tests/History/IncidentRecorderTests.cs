@@ -85,11 +85,13 @@ public sealed class IncidentRecorderTests : IDisposable
         foreach (var second in Enumerable.Range(0, 168).Select(poll => (poll * 5) + (poll >= 115 ? jump : 0)))
         {
             recorder.Observe(
-                new()
-                {
-                    Writes = new(ClientCan.Yes, null, []),
-                    Snapshot = healthy.Snapshot with { At = DateTimeOffset.UnixEpoch.AddSeconds(second) },
-                }
+                Stages.Analyze(
+                    healthy.Snapshot with
+                    {
+                        At = DateTimeOffset.UnixEpoch.AddSeconds(second),
+                    },
+                    clients: stage => stage with { Writes = new(ClientCan.Yes, null, []) }
+                )
             );
         }
 

@@ -110,7 +110,10 @@ public sealed class ClusterVerdictTests
         [
             unread with
             {
-                Analysis = new() { Snapshot = unread.Snapshot, Reads = new(ClientCan.No, WriteObstacle.Proxies, []) },
+                Analysis = Stages.Analyze(
+                    unread.Snapshot,
+                    clients: stage => stage with { Reads = new(ClientCan.No, WriteObstacle.Proxies, []) }
+                ),
             },
             // An unreachable cluster ranks high, because its clients may be affected.
             blind,
@@ -122,11 +125,10 @@ public sealed class ClusterVerdictTests
             // An election has no client impact, and ends on its own.
             leaderless with
             {
-                Analysis = new()
-                {
-                    Snapshot = leaderless.Snapshot,
-                    Writes = new(ClientCan.Yes, WriteObstacle.NoQuorum, []),
-                },
+                Analysis = Stages.Analyze(
+                    leaderless.Snapshot,
+                    clients: stage => stage with { Writes = new(ClientCan.Yes, WriteObstacle.NoQuorum, []) }
+                ),
             },
             PageWithAlerts(Ticket, Ticket),
             PageWithAlerts(Ticket),

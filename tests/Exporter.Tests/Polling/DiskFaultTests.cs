@@ -14,7 +14,7 @@ public sealed class DiskFaultTests : SimulatedPolling
 
         Play("disk 5 repaired", seconds: 65);
 
-        Assert.True(Analysis.Holds(ConditionKind.DiskBroken));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.DiskBroken));
         Assert.Equal(
             "Degraded: failed disk 5 was repaired: /data/disk1 on 10.1.0.2:8889",
             Assert.Single(Analysis.Incidents).Title
@@ -29,12 +29,12 @@ public sealed class DiskFaultTests : SimulatedPolling
         Start(Repairing with { Timings = new() { RepairJob = TimeSpan.FromMinutes(1) } });
 
         Play("io 5 failing", seconds: 15);
-        Assert.True(Analysis.Holds(ConditionKind.DiskBroken));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.DiskBroken));
         Polled.Run(14 * 60);
-        Assert.True(Analysis.Holds(ConditionKind.DiskBroken));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.DiskBroken));
         Polled.Run(3 * 60);
 
-        Assert.Equal(ConditionState.No, Analysis.GetState(ConditionKind.DiskBroken.No));
+        Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskBroken.No));
         Assert.Equal("disks_broken", Assert.Single(Analysis.Incidents).Cause);
     }
 
@@ -43,7 +43,7 @@ public sealed class DiskFaultTests : SimulatedPolling
     {
         Start(new(), prepare: cluster => cluster.SetDisk(5, SimulatedDiskStatus.Repairing));
 
-        Assert.Equal(ConditionState.Yes, Analysis.GetState(ConditionKind.DiskBroken.No));
+        Assert.Equal(ConditionState.Yes, Analysis.Diagnosis.GetState(ConditionKind.DiskBroken.No));
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class DiskFaultTests : SimulatedPolling
         Start(Repairing);
 
         Play("io 5 hung", seconds: 70);
-        Assert.True(Analysis.Holds(ConditionKind.DiskHung));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.DiskHung));
         Assert.Equal([5UL], Risk.Disks.Keys);
         Assert.Contains(
             """disk_id="5",host="http://10.1.0.2:8889",path="/data/disk1",idc="z0",state="hung"} 1""",
@@ -65,9 +65,9 @@ public sealed class DiskFaultTests : SimulatedPolling
         for (var round = 0; round < 60; round++)
         {
             Polled.Run(5);
-            Assert.False(Analysis.Holds(ConditionKind.DiskBroken));
+            Assert.False(Analysis.Diagnosis.Holds(ConditionKind.DiskBroken));
         }
-        Assert.False(Analysis.Holds(ConditionKind.DiskHung));
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.DiskHung));
     }
 
     [Fact]
@@ -79,7 +79,7 @@ public sealed class DiskFaultTests : SimulatedPolling
 
         Play("io 5 failing", seconds: 15);
 
-        Assert.True(Analysis.Holds(ConditionKind.DiskBroken));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.DiskBroken));
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class DiskFaultTests : SimulatedPolling
         Cluster.FillVolumes();
         Polled.Run(300);
 
-        Assert.True(Analysis.Holds(ConditionKind.NoAllocatableVolumes));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.NoAllocatableVolumes));
         Assert.Equal("disk_hung", Assert.Single(Analysis.Incidents).Cause);
     }
 
@@ -102,10 +102,10 @@ public sealed class DiskFaultTests : SimulatedPolling
         var disks = Cluster.GetDisksOfVolume(1);
 
         Play(string.Join(';', disks.Take(5).Select(disk => $"disk {disk} broken")), seconds: 70);
-        Assert.False(Analysis.Holds(ConditionKind.VolumeAtRisk));
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk));
         Play($"io {disks[5]} corrupt", seconds: 70);
 
-        Assert.True(Analysis.Holds(ConditionKind.VolumeAtRisk));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk));
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class DiskFaultTests : SimulatedPolling
 
         Assert.StartsWith(
             "1 blobnode disk in z0 sends no heartbeat",
-            Analysis.Holding.Single(condition => condition.Kind == ConditionKind.DisksSilent).Text,
+            Analysis.Diagnosis.Holding.Single(condition => condition.Kind == ConditionKind.DisksSilent).Text,
             StringComparison.Ordinal
         );
     }
@@ -130,7 +130,7 @@ public sealed class DiskFaultTests : SimulatedPolling
         Play("disk 5 broken; host 1 off", seconds: 100);
 
         var actions = Analysis.Incidents.SelectMany(incident => incident.Remediation).Select(step => step.Action);
-        Assert.True(Analysis.Holds(ConditionKind.RepairLacksHost));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.RepairLacksHost));
         Assert.DoesNotContain(RemediationAction.AddHost, actions);
         Assert.Contains(RemediationAction.StartBlobnodes, actions);
     }
@@ -142,8 +142,11 @@ public sealed class DiskFaultTests : SimulatedPolling
 
         Play("io 5 hung", seconds: 300);
 
-        Assert.Equal((0, 45), (Analysis.Health.Count(DiskHealth.Ok), Analysis.Health.Count(DiskHealth.Unmeasured)));
-        Assert.Equal(ConditionState.No, Analysis.GetState(ConditionKind.DiskHung.No));
+        Assert.Equal(
+            (0, 45),
+            (Analysis.Storage.Health.Count(DiskHealth.Ok), Analysis.Storage.Health.Count(DiskHealth.Unmeasured))
+        );
+        Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskHung.No));
     }
 
     [Fact]
@@ -154,6 +157,6 @@ public sealed class DiskFaultTests : SimulatedPolling
 
         Play("io 777 hung", seconds: 130);
 
-        Assert.Equal(777UL, Assert.Single(Analysis.Health.Get(DiskHealth.Hung)).Id);
+        Assert.Equal(777UL, Assert.Single(Analysis.Storage.Health.Get(DiskHealth.Hung)).Id);
     }
 }

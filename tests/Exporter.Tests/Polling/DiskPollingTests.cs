@@ -49,7 +49,7 @@ public sealed class DiskPollingTests
         }
 
         var missing = Polled(cluster, 400)
-            .Analysis.Conditions.Where(condition => condition.Kind == ConditionKind.DiskNotReplaced);
+            .Analysis.Diagnosis.Conditions.Where(condition => condition.Kind == ConditionKind.DiskNotReplaced);
 
         Assert.Equal("99", Assert.Single(missing).Subject.Disk);
     }
@@ -69,7 +69,9 @@ public sealed class DiskPollingTests
         Assert.Equal([true], polled.Analysis.Snapshot.Disks.Replaced.Values);
         Assert.Equal(
             ConditionState.No,
-            polled.Analysis.Conditions.Single(condition => condition.Kind == ConditionKind.DiskNotReplaced).State
+            polled
+                .Analysis.Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.DiskNotReplaced)
+                .State
         );
 
         polled.Run(65);
@@ -182,8 +184,8 @@ public sealed class DiskPollingTests
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { Fill = 0 }, _clock);
         var analysis = Polled(cluster, 10).Analysis;
-        var writable = analysis.Leader!.Reading!.Blobnodes!.Writable!.Value;
-        Assert.InRange((double)writable / DiskFacts.GetCapacity(analysis)!.Value, 0.96, 1);
+        var writable = analysis.Raft.Leader!.Reading!.Blobnodes!.Writable!.Value;
+        Assert.InRange((double)writable / DiskFacts.GetCapacity(analysis.Storage)!.Value, 0.96, 1);
     }
 
     private PollingFixture Polled(

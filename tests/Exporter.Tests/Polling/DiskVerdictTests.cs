@@ -58,7 +58,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
         for (var second = 0; second < 90; second++)
         {
             Play("disk 5 dropped", seconds: 1);
-            Assert.False(Analysis.Holds(ConditionKind.DiskBroken));
+            Assert.False(Analysis.Diagnosis.Holds(ConditionKind.DiskBroken));
         }
     }
 
@@ -75,7 +75,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
         Assert.Matches($@"unmeasured since .*\d\d:\d\d UTC: .*{reason}", Describe(ConditionKind.DiskHung));
 
         Play("io 5 none; process 2 none; firewall off", seconds: 70);
-        Assert.Equal(ConditionState.No, Analysis.GetState(ConditionKind.DiskHung.No));
+        Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskHung.No));
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
         Play("inspect 4 deleted 150000; io 5 hung", seconds: 70);
 
-        Assert.True(Analysis.Holds(ConditionKind.DiskHung));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.DiskHung));
     }
 
     [Theory]
@@ -114,7 +114,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
         Play(command, seconds: 70);
 
-        Assert.False(Analysis.Holds(ConditionKind.DiskCorrupt));
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.DiskCorrupt));
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
         Play("disk 5 repairing", seconds: 30);
 
-        Assert.Equal(ConditionState.No, Analysis.GetState(ConditionKind.DiskHung.No));
+        Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskHung.No));
         Assert.Contains("disk 5 is being repaired", Analysis.Incidents[0].Title, StringComparison.Ordinal);
     }
 
@@ -138,7 +138,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
         Start(new());
         Play(commands, seconds: 200);
 
-        var text = Analysis.Describe(Analysis.Holding.Last(condition => condition.Subject.Host.Length > 0));
+        var text = Analysis.Describe(Analysis.Diagnosis.Holding.Last(condition => condition.Subject.Host.Length > 0));
 
         Assert.Contains(own, text, StringComparison.Ordinal);
         Assert.DoesNotContain(other, text, StringComparison.Ordinal);
@@ -198,7 +198,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
                 {
                     Units = [.. site.Cluster.GetDisksOfVolume((uint)id).Select(disk => new VolumeUnit(disk, ""))],
                 })
-                .CountBy(volume => site.Analysis.Evaluate(volume, unit => unit.DiskId == disks[0]).Lost)
+                .CountBy(volume => site.Analysis.Volumes.Evaluate(volume, unit => unit.DiskId == disks[0]).Lost)
                 .Where(count => count.Key > 0)
                 .Select(count => (seed, count.Key, (long)count.Value))
                 .Order()
@@ -213,5 +213,5 @@ public sealed class DiskVerdictTests : SimulatedPolling
     private string ForSixDisksOfAVolume(string result) =>
         string.Join(';', Cluster.GetDisksOfVolume(1).Take(6).Select(disk => $"inspect {disk} {result}"));
 
-    private string Describe(ConditionKind kind) => Analysis.Describe(Analysis.FindHolding(kind).First());
+    private string Describe(ConditionKind kind) => Analysis.Describe(Analysis.Diagnosis.FindHolding(kind).First());
 }

@@ -17,9 +17,7 @@ public sealed class HistoryTests
         var analysis = ClusterDiagram.Cluster("1L 2 3");
         for (var second = 0; second < 1000 * 60; second += 20)
         {
-            history.Add(
-                new ClusterAnalysis { Snapshot = analysis.Snapshot with { At = StartTime.AddSeconds(second) } }
-            );
+            history.Add(new ClusterAnalysis(analysis.Snapshot with { At = StartTime.AddSeconds(second) }));
         }
         Assert.Equal(
             Enumerable.Range(640, 360).Select(minute => StartTime.AddMinutes(minute)),

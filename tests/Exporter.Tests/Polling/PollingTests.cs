@@ -101,7 +101,7 @@ public sealed class PollingTests
     {
         var polled = new PollingFixture().Start();
         polled.Run(0.1);
-        Assert.Equal("a:9998", polled.Analysis.Leader?.Name);
+        Assert.Equal("a:9998", polled.Analysis.Raft.Leader?.Name);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
         Assert.Equal([new ServiceCount("proxy", "z0", 1, 1)], polled.Analysis.Snapshot.Services.Counts);
         Assert.NotNull(polled.Analysis.Snapshot.Disks.ReadAt);
@@ -227,7 +227,7 @@ public sealed class PollingTests
         );
         broken = false;
         polled.Run(5);
-        Assert.Equal("a:9998", polled.Analysis.Leader?.Name);
+        Assert.Equal("a:9998", polled.Analysis.Raft.Leader?.Name);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
 {
     private const string First = "http://10.1.0.1:8889";
 
-    private Liveness StateOfFirst => Analysis.Hosts.Find(First)!.Liveness;
+    private Liveness StateOfFirst => Analysis.Services.Hosts.Find(First)!.Liveness;
 
     [Theory]
     [InlineData("""[{"cluster_id":1,"host":"http://10.1.0.2:8889","disk_id":1,"status":1}]""")]
@@ -35,7 +35,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         AnswerProbes(_ => Respond(HttpStatusCode.OK, $$"""[{"host":"{{First}}","disk_id":1,"status":1}]"""), First);
         Polled.Run(120);
 
-        Assert.Empty(Analysis.Hosts.LostDisks);
+        Assert.Empty(Analysis.Services.Hosts.LostDisks);
     }
 
     [Theory]
@@ -53,7 +53,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         AnswerProbes(_ => Respond(status, body, type), [.. Cluster.GetBlobnodes("z0"), .. Cluster.GetBlobnodes("z1")]);
         Play("host z0 off; host z1 off", seconds: 200);
 
-        Assert.True(Analysis.Holds(ConditionKind.VolumeAtRisk));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk));
     }
 
     [Theory]
@@ -70,7 +70,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         );
         Polled.Run(60);
 
-        Assert.Empty(Analysis.Hosts.Unhealthy);
+        Assert.Empty(Analysis.Services.Hosts.Unhealthy);
         Assert.Empty(Analysis.Incidents);
         Assert.Contains(reason, Assert.Single(Polled.Registry.FindProblems()).Reason, StringComparison.Ordinal);
     }
@@ -85,7 +85,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         var incident = Assert.Single(Analysis.Incidents);
         Assert.Equal("blobnode 10.1.0.1:8889 is starting or crash-looping", incident.What);
         Assert.StartsWith("Check the log of 10.1.0.1:8889", $"{incident.Remediation[0]}", StringComparison.Ordinal);
-        Assert.True(Analysis.Holds(ConditionKind.BlobnodeDown));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.BlobnodeDown));
     }
 
     [Fact]
@@ -118,12 +118,12 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
     {
         Start(new());
         Play("process PROXY hung z0", seconds: 45);
-        Assert.Single(Analysis.Hosts.Get(Liveness.Hung));
+        Assert.Single(Analysis.Services.Hosts.Get(Liveness.Hung));
 
         // A scheduler interval of zero also disables the probes of proxies.
         await Polled.Registry.ApplyAsync(Polled.Config with { SchedulerInterval = TimeSpan.Zero });
         Polled.Run(10);
-        Assert.Empty(Analysis.Hosts.Get(Liveness.Hung));
+        Assert.Empty(Analysis.Services.Hosts.Get(Liveness.Hung));
     }
 
     [Fact]
@@ -166,7 +166,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
 
         Play("disk 5 broken", seconds: 70);
 
-        Assert.Equal(0, Analysis.LeaderStat!.Blobnodes!.Idcs.Sum(idc => idc.Broken));
+        Assert.Equal(0, Analysis.Storage.LeaderStat!.Blobnodes!.Idcs.Sum(idc => idc.Broken));
         Assert.Equal(1, new ClustermgrExporter.Documents.ClusterDetail(Analysis.Evaluated(), "").BrokenDisks);
     }
 

@@ -62,7 +62,7 @@ public sealed class ReloadedStateTests
         _polled.Run(10);
         if (change is not ("a member less" or "half of them"))
         {
-            Assert.NotNull(_polled.Analysis.QuorumMargin); // known only if all voters are polled
+            Assert.NotNull(_polled.Analysis.Raft.QuorumMargin); // known only if all voters are polled
         }
         Assert.True(
             _polled.Analysis.Snapshot.Members.Single(member => member.Name == before.Members[0].Name).Tallies[0].Polls[

@@ -37,7 +37,7 @@ public sealed class SchedulerPollingTests : IDisposable
 
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
         polled.Run(170);
-        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis));
+        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
         Assert.Equal((5UL, "disk_repair"), (disk.Disk, disk.Task));
         Assert.InRange(disk.Done, 10, 17);
         Assert.Contains(
@@ -46,15 +46,15 @@ public sealed class SchedulerPollingTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Equal(0.1, disk.Rate(polled.Analysis.Snapshot.At)!.Value, 0.02);
-        var left = ProgressFacts.EstimateRemaining(polled.Analysis, disk)!.Value;
+        var left = ProgressFacts.EstimateRemaining(polled.Analysis.Storage, disk)!.Value;
         Assert.InRange(left.TotalSeconds, disk.Left * 7, disk.Left * 14);
         Assert.Equal(
             $"about {Math.Ceiling(left.TotalMinutes)}m left",
-            ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString()
+            ProgressFacts.DescribeOutlook(polled.Analysis.Storage, disk).ToString()
         );
 
         polled.Run(400);
-        Assert.Empty(ProgressFacts.GetDisksInProgress(polled.Analysis));
+        Assert.Empty(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
         Assert.Contains(
             polled.Log.Lines,
             line => line.Contains("disk is repaired, was repairing (for at least ", default)
@@ -69,15 +69,15 @@ public sealed class SchedulerPollingTests : IDisposable
         polled.Run(30);
         _cluster.SetSwitch("disk_repair", "false");
         polled.Run(600);
-        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis));
+        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
         Assert.True(disk.IsDone);
         Assert.Equal(
             "the disk is empty; the last step waits for disk_repair, which is disabled",
-            ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString()
+            ProgressFacts.DescribeOutlook(polled.Analysis.Storage, disk).ToString()
         );
         _cluster.SetSwitch("disk_repair", "true");
         polled.Run(90);
-        Assert.Empty(ProgressFacts.GetDisksInProgress(polled.Analysis));
+        Assert.Empty(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
     }
 
     [Fact]
@@ -88,9 +88,9 @@ public sealed class SchedulerPollingTests : IDisposable
         polled.Run(130);
         _cluster.SetRepairStalled(true);
         polled.Run(700);
-        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis));
-        Assert.Equal("stalled", ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString());
-        Assert.Null(ProgressFacts.EstimateRemaining(polled.Analysis, disk));
+        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
+        Assert.Equal("stalled", ProgressFacts.DescribeOutlook(polled.Analysis.Storage, disk).ToString());
+        Assert.Null(ProgressFacts.EstimateRemaining(polled.Analysis.Storage, disk));
     }
 
     /// <summary>The sum must not drop when one scheduler misses a poll: Prometheus would treat that as a counter
@@ -152,12 +152,12 @@ public sealed class SchedulerPollingTests : IDisposable
         polled.Run(130);
         _cluster.SetService("SCHEDULER", online: false);
         polled.Run(60);
-        var since = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis)).AdvancedAt;
+        var since = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage)).AdvancedAt;
         polled.Run(700);
-        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis));
+        var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
         Assert.Equal(
             (since, "stalled"),
-            (disk.AdvancedAt, ProgressFacts.DescribeOutlook(polled.Analysis, disk).ToString())
+            (disk.AdvancedAt, ProgressFacts.DescribeOutlook(polled.Analysis.Storage, disk).ToString())
         );
     }
 
@@ -243,9 +243,9 @@ public sealed class SchedulerPollingTests : IDisposable
         }
         var polled = Polled(cluster);
         polled.Run(4);
-        Assert.Equal(32, ProgressFacts.GetDisksInProgress(polled.Analysis).Count());
+        Assert.Equal(32, ProgressFacts.GetDisksInProgress(polled.Analysis.Storage).Count());
         polled.Run(32);
-        Assert.Equal(50, ProgressFacts.GetDisksInProgress(polled.Analysis).Count());
+        Assert.Equal(50, ProgressFacts.GetDisksInProgress(polled.Analysis.Storage).Count());
     }
 
     /// <summary>A disk that waits for its turn still has all its units, even if the scheduler reports it as
@@ -258,13 +258,13 @@ public sealed class SchedulerPollingTests : IDisposable
         _cluster.DropDisk(4);
         _cluster.DropDisk(7);
         polled.Run(130);
-        var disks = ProgressFacts.GetDisksInProgress(polled.Analysis).ToList();
+        var disks = ProgressFacts.GetDisksInProgress(polled.Analysis.Storage).ToList();
         Assert.Equal([4UL, 7], disks.Select(disk => disk.Disk));
         Assert.True(disks[0].Done > 0);
         Assert.Equal((0, false), (disks[1].Done, disks[1].IsDone));
         Assert.Equal(
             "waits for disk 4: one disk at a time",
-            ProgressFacts.DescribeOutlook(polled.Analysis, disks[1]).ToString()
+            ProgressFacts.DescribeOutlook(polled.Analysis.Storage, disks[1]).ToString()
         );
     }
 

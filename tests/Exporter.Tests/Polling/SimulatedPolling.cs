@@ -10,7 +10,7 @@ public abstract class SimulatedPolling : IDisposable
     private protected RequestRecorder Network { get; private set; } = null!;
     private protected PollingFixture Polled { get; private set; } = null!;
     private protected ClusterAnalysis Analysis => Polled.Analysis;
-    private protected VolumeRisk Risk => Analysis.Risk;
+    private protected VolumeRisk Risk => Analysis.Volumes.Risk;
 
     public void Dispose()
     {

@@ -11,7 +11,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
     public void UnitListsAreReadOnlyForUnavailableDisksAndOnlyOnce()
     {
         Start(new() { BlobnodesPerIdc = 12 });
-        Assert.Equal((0, null), (Network.Count(UnitLists), Analysis.RiskText));
+        Assert.Equal((0, null), (Network.Count(UnitLists), Analysis.Volumes.RiskText));
 
         Play("host 1 off; host 13 off", seconds: 600);
 
@@ -57,7 +57,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Play("process all blocked z0; process all blocked z1", seconds: 30);
 
-        Assert.Equal(10, Analysis.Hosts.Get(Liveness.HostDown).Count());
+        Assert.Equal(10, Analysis.Services.Hosts.Get(Liveness.HostDown).Count());
         Assert.Empty(Risk.Disks);
         Assert.DoesNotContain(Analysis.Incidents, incident => incident.Impact == Impact.DataAtRisk);
     }
@@ -84,7 +84,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
         Play("host z0 off", seconds: 200);
 
         Assert.Equal((0, true), (Risk.Worst?.Left, Risk.Worst?.IsWorstCase));
-        Assert.False(Analysis.Holds(ConditionKind.VolumeAtRisk));
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk));
 
         Network.Intercept = (_, _) => null;
         Polled.Run(70);
@@ -163,7 +163,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
         Play(commands, seconds: 300);
 
         Assert.Equal((0, doubt), (Risk.Disks.Count, $"{Risk.UnknownReason}"));
-        Assert.False(Analysis.Holds(ConditionKind.VolumeAtRisk));
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk));
     }
 
     [Fact]
@@ -175,7 +175,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Assert.Equal(
             "The worst volume can lose 2 more units (a worst-case bound, not a count).",
-            $"{Analysis.RiskText}"
+            $"{Analysis.Volumes.RiskText}"
         );
         Assert.DoesNotContain("clustermgr_volumes_degraded{", Polled.Page, StringComparison.Ordinal);
     }
@@ -187,7 +187,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Play("host z0 off; host z1 off", seconds: 60);
 
-        Assert.True(Analysis.Holds(ConditionKind.VolumeAtRisk));
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk));
     }
 
     [Fact]
@@ -213,6 +213,9 @@ public sealed class VolumeRiskTests : SimulatedPolling
     {
         Start(new() { Volumes = volumes }, prepare: cluster => cluster.FillVolumes());
 
-        Assert.Equal((ClientCan.No, WriteObstacle.CodeModes), (Analysis.Writes?.Answer, Analysis.Writes?.Obstacle));
+        Assert.Equal(
+            (ClientCan.No, WriteObstacle.CodeModes),
+            (Analysis.Clients.Writes?.Answer, Analysis.Clients.Writes?.Obstacle)
+        );
     }
 }

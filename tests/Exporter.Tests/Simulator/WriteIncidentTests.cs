@@ -115,7 +115,10 @@ public sealed class WriteIncidentTests
         var verdicts = new List<(int At, string Text)>();
         for (var second = 0; second <= seconds; second += 2)
         {
-            if (exporter.Analysis?.Writes?.Describe() is { } text && (verdicts.Count == 0 || verdicts[^1].Text != text))
+            if (
+                exporter.Analysis?.Clients.Writes?.Describe() is { } text
+                && (verdicts.Count == 0 || verdicts[^1].Text != text)
+            )
             {
                 verdicts.Add((second, text));
             }

@@ -97,12 +97,15 @@ public sealed class MetricsTearingTests
             Match = stamp,
         };
         return new ClusterPage(
-            new ClusterAnalysis
-            {
-                Snapshot = Samples.Snapshot(cluster, member),
-                QuorumMargin = (int)stamp,
-                Peers = [new(peer, IsLeader: false, Member: null)],
-            }
+            Stages.Analyze(
+                Samples.Snapshot(cluster, member),
+                raft: stage =>
+                    stage with
+                    {
+                        Peers = [new(peer, IsLeader: false, Member: null)],
+                        QuorumMargin = (int)stamp,
+                    }
+            )
         );
     }
 }

@@ -8,13 +8,13 @@ namespace ClustermgrExporter.Tests.Web;
 public sealed class TimeLeftTests
 {
     private static readonly ClusterAnalysis Cluster = Samples.Full();
-    private static readonly SpaceReading Space = Cluster.Leader!.Reading!.Blobnodes!;
+    private static readonly SpaceReading Space = Cluster.Raft.Leader!.Reading!.Blobnodes!;
 
     /// <summary>A tenth of the writable space was filled in the last hour, so ten hours remain.</summary>
     [Fact]
     public void TimeUntilFullIsBasedOnTheFillRateOfTheLastHour()
     {
-        var raw = Space.Writable!.Value / 10 * Space.Total!.Value / DiskFacts.GetCapacity(Cluster)!.Value;
+        var raw = Space.Writable!.Value / 10 * Space.Total!.Value / DiskFacts.GetCapacity(Cluster.Storage)!.Value;
 
         Assert.InRange(
             KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), raw)])!.Value.TotalHours,

@@ -1,40 +1,24 @@
 namespace Clustermgr.Analysis.Clients;
 
 /// <summary>The fifth stage of the analysis: whether clients can write and read.</summary>
-public class ClientAnalysis : VolumeAnalysis
+/// <param name="WritesByMember">For each member, in configured order: whether its clients would write.</param>
+/// <param name="InferredWrites">Whether clients can write, based only on the members' responses.</param>
+/// <param name="Writes">The same, with the canary and real requests.</param>
+public sealed record ClientAnalysis(
+    DiskAnalysis Storage,
+    ClientRequests Requests,
+    ImmutableArray<ClientWrites?> WritesByMember,
+    ClientAnswer? InferredWrites,
+    DateTimeOffset? RejectingSince,
+    ClientAnswer? Writes,
+    ClientAnswer? Reads
+)
 {
-    /// <summary>For each member, in configured order: whether a client that queries it would write.</summary>
-    public ImmutableArray<ClientWrites?> WritesByMember
-    {
-        get => field.IsDefault ? field = [.. Members.Select(member => ClientWrites.FromMember(this, member))] : field;
-        init;
-    }
+    public MemberAnalysis Raft => Storage.Raft;
 
-    /// <summary>Whether clients can write, based only on the members' responses, without canary results.</summary>
-    public ClientAnswer? InferredWrites => field ??= Explain(ClientAnswers.FromMembers(this));
+    public HostAnalysis Services => Storage.Services;
 
-    /// <summary>Whether clients can write, based on the members' responses, the canary and real requests.</summary>
-    public ClientAnswer? Writes
-    {
-        get =>
-            field ??= Steady(
-                Explain(Requests.AddTo(ClientAnswers.Write(this), traffic => traffic.Writes)),
-                Memory.FailedPercent.Writes
-            );
-        init;
-    }
-
-    public ClientAnswer? Reads
-    {
-        get =>
-            field ??= Steady(
-                Requests.AddTo(ClientAnswers.Read(this), traffic => traffic.Reads),
-                Memory.FailedPercent.Reads
-            );
-        init;
-    }
-
-    public ClientRequests Requests => field ??= new(Snapshot);
+    public ClusterSnapshot Snapshot => Storage.Snapshot;
 
     /// <summary>The names of the access services that do not respond.</summary>
     public IEnumerable<string> DeadAccess =>
@@ -47,33 +31,50 @@ public class ClientAnalysis : VolumeAnalysis
     /// proxy, or if its proxy's volumes are on faulty disks; in the second case it can still read.</summary>
     public IEnumerable<string> StrandedAccess =>
         from access in Requests.Faulty
-        where Requests.FailsAlone(access) && !FindIdcsWithoutProxy().Any() && !DeadAccess.Contains(access.Name)
+        where Requests.FailsAlone(access) && !Services.FindIdcsWithoutProxy().Any() && !DeadAccess.Contains(access.Name)
         where
             access.Recent.Reads.Fails(ClientRequests.NearlyAll)
             || (
-                Hosts.Unhealthy.IsEmpty
-                && Health.Unhealthy.IsEmpty
-                && FailingShards.IsEmpty
+                Services.Hosts.Unhealthy.IsEmpty
+                && Storage.Health.Unhealthy.IsEmpty
+                && Storage.FailingShards.IsEmpty
                 && InferredWrites?.Obstacle is null
             )
         select access.Name;
 
-    internal DateTimeOffset? RejectingSince =>
-        InferredWrites?.Obstacle is null ? null : Memory.RejectingSince ?? Snapshot.At;
+    public static ClientAnalysis Analyze(MemberAnalysis raft, HostAnalysis services, DiskAnalysis storage)
+    {
+        var (snapshot, memory) = (raft.Snapshot, raft.Memory);
+        var requests = new ClientRequests(snapshot);
+        var byMember = ImmutableArray.CreateRange(raft.Members, member => ClientWrites.FromMember(storage, member));
+        var inferred = Explain(storage, ClientAnswers.FromMembers(services, byMember));
+        DateTimeOffset? since = inferred?.Obstacle is null ? null : memory.RejectingSince ?? snapshot.At;
+        var writes = requests.AddTo(ClientAnswers.Write(snapshot, inferred, since), traffic => traffic.Writes);
+        var reads = requests.AddTo(ClientAnswers.Read(services), traffic => traffic.Reads);
+        return new(
+            storage,
+            requests,
+            byMember,
+            inferred,
+            since,
+            Steady(Explain(storage, writes), memory.FailedPercent.Writes),
+            Steady(reads, memory.FailedPercent.Reads)
+        );
+    }
 
     /// <summary>Whether all blobnodes are up again while members still count some disks as expired.</summary>
-    private bool AreHostsRecovering =>
-        !Hosts.GetUnavailable(ServiceRecord.Blobnode).Any()
+    private static bool AreHostsRecovering(DiskAnalysis storage) =>
+        !storage.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode).Any()
         && (
-            Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Count > 0
-            || Snapshot
-                .Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
-                .Any(idc => idc.Expired > CountExpired(ServiceRecord.Blobnode, idc))
+            storage.Snapshot.Services.GetReturnedBlobnodes(storage.Snapshot.At).Count > 0
+            || storage
+                .Snapshot.Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
+                .Any(idc => idc.Expired > storage.CountExpired(ServiceRecord.Blobnode, idc))
         );
 
     /// <summary>Replaces the obstacle with its root cause, if a faulty member or outdated disk statistics only make
     /// hosts or volumes appear to be missing.</summary>
-    private ClientAnswer? Explain(ClientAnswer? answer)
+    private static ClientAnswer? Explain(DiskAnalysis storage, ClientAnswer? answer)
     {
         if (
             answer?.Obstacle
@@ -84,7 +85,7 @@ public class ClientAnalysis : VolumeAnalysis
         }
 
         // If heartbeats of running hosts expire, blame a hung member even if it still takes part in raft.
-        var isRecovering = AreHostsRecovering;
+        var isRecovering = AreHostsRecovering(storage);
         return Blame(WriteObstacle.Hangs, member => member.IsHung || (isRecovering && member.Http == HttpState.Hung))
             ?? Blame(WriteObstacle.Vanished, member => member.BlocksHeartbeats)
             ?? Blame(WriteObstacle.CutOff, member => member.Raft == RaftStanding.Partitioned)
@@ -99,11 +100,11 @@ public class ClientAnalysis : VolumeAnalysis
             );
 
         ClientAnswer? Blame(WriteObstacle obstacle, Func<MemberHealth, bool> isAtFault) =>
-            Members.Any(isAtFault)
+            storage.Raft.Members.Any(isAtFault)
                 ? answer with
                 {
                     Obstacle = obstacle,
-                    Where = [.. Members.Where(isAtFault).Select(member => member.Name)],
+                    Where = [.. storage.Raft.Members.Where(isAtFault).Select(member => member.Name)],
                 }
                 : null;
     }

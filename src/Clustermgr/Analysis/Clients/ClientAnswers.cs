@@ -9,9 +9,8 @@ internal static class ClientAnswers
     private static readonly ClientAnswer Works = new(ClientCan.Yes, null, []);
 
     /// <summary>Combines canary results with the members' responses. Null if neither gives a result yet.</summary>
-    public static ClientAnswer? Write(ClientAnalysis analysis)
+    public static ClientAnswer? Write(ClusterSnapshot snapshot, ClientAnswer? concluded, DateTimeOffset? rejectingSince)
     {
-        var (snapshot, concluded) = (analysis.Snapshot, analysis.InferredWrites);
         var canaries = snapshot.CanaryTries.ToList();
         if (FindLast(canaries, canary => canary.Put) is not { } tried)
         {
@@ -29,14 +28,14 @@ internal static class ClientAnswers
         }
         var works = concluded is null
             ? canaries.TrueForAll(canary => canary.Put.IsFailing is false)
-            : IsDisproved(concluded, canaries, analysis.RejectingSince ?? DateTimeOffset.MinValue);
+            : IsDisproved(concluded, canaries, rejectingSince ?? DateTimeOffset.MinValue);
         var answer = FindFailing(canaries, canary => canary.Put, concluded) ?? (works ? Works : concluded);
         return AddAttempts(answer, canaries, canary => canary.Put);
     }
 
     /// <summary>Reads fail in an IDC without a working proxy; other read failures show only in canary results. Null if
     /// no failure is known and no canary confirms that reads work.</summary>
-    public static ClientAnswer? Read(ClientAnalysis analysis)
+    public static ClientAnswer? Read(HostAnalysis analysis)
     {
         var concluded = FromProxies(analysis);
         var canaries = analysis.Snapshot.CanaryTries.ToList();
@@ -111,10 +110,10 @@ internal static class ClientAnswers
         };
 
     /// <summary>Null until a member's response is known, and while the scan for a usable volume is running.</summary>
-    public static ClientAnswer? FromMembers(ClientAnalysis analysis)
+    public static ClientAnswer? FromMembers(HostAnalysis analysis, ImmutableArray<ClientWrites?> byMember)
     {
         var snapshot = analysis.Snapshot;
-        var known = snapshot.Members.Zip(analysis.WritesByMember).Where(member => member.Second is not null).ToList();
+        var known = snapshot.Members.Zip(byMember).Where(member => member.Second is not null).ToList();
         var refused = known.Where(member => !member.Second!.CanWrite).ToList();
         if (known.Count == 0)
         {

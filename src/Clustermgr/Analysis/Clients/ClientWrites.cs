@@ -86,7 +86,9 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
         var isCertain =
             reading.Raft is { State: RaftState.Leader } or { Leader: 0 }
             || writes.Obstacle is WriteObstacle.Volumes or WriteObstacle.Removed
-            || analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Any(host => writes.Idcs.Contains(host.Idc))
+            || analysis
+                .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
+                .Any(host => writes.Idcs.Contains(host.Idc))
             || analysis.Snapshot.At - member.Record.NoSpaceSince >= Thresholds.StatisticsRefreshDelay;
         return writes.IsFault && !isCertain && !member.Record.HadSpace
             ? writes
@@ -130,7 +132,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     private static ClientWrites? FindVolumeShortage(DiskAnalysis analysis, StatReading own)
     {
         // Use the leader's response: followers keep reporting volumes that the leader can no longer allocate.
-        var reading = analysis.Leader is { Up: true } leader ? leader.Reading : own;
+        var reading = analysis.Raft.Leader is { Up: true } leader ? leader.Reading : own;
         if (
             reading
             is not { Volumes: { Allocatable: 0 } volumes, Blobnodes.Idcs: var idcs, Raft.State: RaftState.Leader }

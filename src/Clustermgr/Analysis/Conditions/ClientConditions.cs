@@ -90,7 +90,7 @@ internal static class ClientConditions
         ) =>
             // A stalled disk counts as hung within seconds. Wait for that, so that the page can name the disk.
             answer?.Obstacle == WriteObstacle.Canary
-            && analysis.Health.IsHangPending
+            && analysis.Storage.Health.IsHangPending
                 ? kind.Unknown
                 : kind.Decide(
                     answer is { Failing.IsEmpty: false },
@@ -110,7 +110,7 @@ internal static class ClientConditions
         {
             _ when analysis.Writes?.Obstacle == WriteObstacle.CodeModes => true,
             not null => writes.IsLasting,
-            null => member.Up && analysis.Leader is { Up: true } ? false : null,
+            null => member.Up && analysis.Raft.Leader is { Up: true } ? false : null,
         };
         yield return ConditionKind.ClientTurnedAway.Decide(isLasting).ForMember(member.Name);
         // The rules use this condition to detect that several members reject clients, however briefly.
@@ -124,7 +124,7 @@ internal static class ClientConditions
     {
         // Without a leader, it is unknown whether any volumes can still be allocated.
         var writes = analysis.Writes;
-        if (analysis.Leader is not { Up: true } && writes is not { Failing.IsEmpty: false })
+        if (analysis.Raft.Leader is not { Up: true } && writes is not { Failing.IsEmpty: false })
         {
             return ConditionKind.ClientsCannotWrite.Unknown;
         }
@@ -136,7 +136,7 @@ internal static class ClientConditions
                 [
                     .. DescribeFailing(writes!, "Writes"),
                     .. writes!.Conclusion is { } cause ? [$"Cause: {cause}."] : Array.Empty<string>(),
-                    .. HostConditions.Describe(analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode)),
+                    .. HostConditions.Describe(analysis.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)),
                 ]
         );
     }
@@ -146,7 +146,7 @@ internal static class ClientConditions
     private static bool MayFailAgain(ClientAnalysis analysis) =>
         analysis.Snapshot.CanaryTries.Any(canary => canary.Put.IsFailing is null)
         || (analysis.Writes?.Tried is not null && analysis.WritesByMember.Any(writes => writes is { CanWrite: false }))
-        || !analysis.Partitioned.IsEmpty;
+        || !analysis.Raft.Partitioned.IsEmpty;
 
     private static IEnumerable<string> DescribeFailing(ClientAnswer answer, string requests) =>
         answer.Failing.Select(canary => $"{requests} through {canary.Name} fail: {canary.Error}.");

@@ -1,14 +1,51 @@
 namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>The sixth stage of the analysis: evaluates each condition once for alerts, pages, API and CLI.</summary>
-public class ConditionAnalysis : ClientAnalysis
+public sealed class ConditionAnalysis
 {
+    /// <param name="whole">In a sidecar's view of its own member, the analysis of all members. Disk, host and task
+    /// conditions use it, because a network partition does not change them.</param>
+    public ConditionAnalysis(VolumeAnalysis volumes, ClientAnalysis clients, ConditionAnalysis? whole = null)
+    {
+        (Volumes, Clients) = (volumes, clients);
+        var all = whole ?? this;
+        Conditions = !CanDecide
+            ? []
+            :
+            [
+                .. QuorumConditions.Find(clients),
+                .. MemberConditions.Find(Raft, all.Raft),
+                .. ClientConditions.FindRejections(clients),
+                .. ClientConditions.FindCanaries(all.Clients),
+                .. VolumeConditions.Find(all.Clients, all.Volumes),
+                .. HostConditions.Find(all.Services),
+                .. DiskHealthConditions.Find(all.Storage),
+                .. DiskConditions.Find(all.Storage),
+                .. TaskConditions.Find(all.Storage),
+            ];
+    }
+
+    public MemberAnalysis Raft => Clients.Raft;
+
+    public HostAnalysis Services => Clients.Services;
+
+    public DiskAnalysis Storage => Clients.Storage;
+
+    public VolumeAnalysis Volumes { get; }
+
+    public ClientAnalysis Clients { get; }
+
+    public ClusterSnapshot Snapshot => Raft.Snapshot;
+
+    public ClusterMemory Memory => Raft.Memory;
+
     /// <summary>Empty until <see cref="CanDecide"/> is true; the rules keep the last values for a minute.</summary>
-    public ImmutableArray<Condition> Conditions => field.IsDefault ? field = CanDecide ? Decide() : [] : field;
+    public ImmutableArray<Condition> Conditions { get; }
 
     /// <summary>False until all members were polled and peer activity is known: partial data looks like a
     /// fault.</summary>
-    public bool CanDecide => Snapshot.PolledOnce && !Peers.Any(peer => peer is { Active: null, Row.Active: false });
+    public bool CanDecide =>
+        Snapshot.PolledOnce && !Raft.Peers.Any(peer => peer is { Active: null, Row.Active: false });
 
     public IEnumerable<Condition> Holding => Conditions.Where(condition => condition.Holds);
 
@@ -16,9 +53,6 @@ public class ConditionAnalysis : ClientAnalysis
 
     public IEnumerable<PastCondition> NoLongerKnown =>
         Memory.Conditions.Where(past => GetState(past.Condition) == ConditionState.Unknown);
-
-    /// <summary>The analysis of all members. Differs from this instance only in a sidecar's one-member view.</summary>
-    public virtual ConditionAnalysis Whole => this;
 
     /// <summary>The current state of a condition; null if only an alerting rule evaluates it.</summary>
     public ConditionState? GetState(Condition condition) =>
@@ -35,19 +69,4 @@ public class ConditionAnalysis : ClientAnalysis
         FindHolding(kind).Any(condition => subject is null || condition.Subject == subject);
 
     public IEnumerable<Condition> FindHolding(ConditionKind kind) => Holding.Where(condition => condition.Kind == kind);
-
-    /// <summary>Disk, host and task conditions use all members' data: a network partition does not change
-    /// them.</summary>
-    private ImmutableArray<Condition> Decide() =>
-        [
-            .. QuorumConditions.Find(this),
-            .. MemberConditions.Find(this),
-            .. ClientConditions.FindRejections(this),
-            .. ClientConditions.FindCanaries(Whole),
-            .. VolumeConditions.Find(Whole),
-            .. HostConditions.Find(Whole),
-            .. DiskHealthConditions.Find(Whole),
-            .. DiskConditions.Find(Whole),
-            .. TaskConditions.Find(Whole),
-        ];
 }

@@ -61,7 +61,7 @@ internal static class DiskConditions
     private static IEnumerable<Condition> FindExpiredDisks(DiskAnalysis analysis)
     {
         return ConditionKind.DisksSilent.DecideEach(
-            isKnown: analysis.Figures is not null && !analysis.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
+            isKnown: analysis.Figures is not null && !analysis.Services.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
             from row in DiskFacts.Idcs(analysis.Figures)
             let disks = analysis.CountExpired(row.Type, row.Idc) ?? 0
             let idc = row.Idc.Idc
@@ -77,12 +77,12 @@ internal static class DiskConditions
 
         IEnumerable<string> DescribeBlobnodes(string idc) =>
             analysis
-                .Hosts.LostDisks.Where(lost => lost.Host.Idc == idc)
+                .Services.Hosts.LostDisks.Where(lost => lost.Host.Idc == idc)
                 .Take(Finding.MaxNames)
                 .Select(lost => $"{lost.Host.Url} runs without disk {lost.Disk.Id} ({lost.Disk.Path}).")
                 .Concat(
                     HostConditions.Describe(
-                        analysis.Hosts.GetUnavailable(ServiceRecord.Blobnode).Where(host => host.Idc == idc)
+                        analysis.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode).Where(host => host.Idc == idc)
                     )
                 );
 

@@ -83,7 +83,7 @@ internal static class HostConditions
             isKnown: true,
             [
                 .. ByServiceAndIdc(analysis.Hosts.Get(Liveness.Slow)),
-                .. from member in analysis.Members
+                .. from member in analysis.Raft.Members
                 where member.IsSlow
                 select new Finding(new(Member: member.Name), $"{member.Name} {DescribeState(Liveness.Slow)}."),
             ]

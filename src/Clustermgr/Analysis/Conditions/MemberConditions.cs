@@ -2,13 +2,13 @@ namespace Clustermgr.Analysis.Conditions;
 
 internal static class MemberConditions
 {
-    public static IEnumerable<Condition> Find(ConditionAnalysis analysis)
+    public static IEnumerable<Condition> Find(MemberAnalysis analysis, MemberAnalysis whole)
     {
         var (snapshot, leader) = (analysis.Snapshot, analysis.Leader);
         return
         [
             .. analysis.Members.Select(FindDown),
-            .. FindHung(analysis.Whole),
+            .. FindHung(whole),
             // An explicit No overrides another sidecar that saw this member hung and can no longer reach it.
             .. snapshot
                 .Members.Where(member => snapshot.Settings.Sidecar && member.Up)
@@ -167,7 +167,7 @@ internal static class MemberConditions
             // Omit the details of these failures: they contain a number that changes with every poll.
             Outcome.Timeout or Outcome.Invalid or Outcome.ReadIndex => LabelNames.ToLabel(member.Outcome.Value),
             _ when member.Reason.Length > 0 => member.Reason,
-            _ when member.Detail.Contains("reset", StringComparison.Ordinal) =>
+            _ when member.AddressHint == AddressHint.Reset =>
                 $"{member.Detail}; this may be its raft port, or a port for https",
             _ => member.Detail,
         };

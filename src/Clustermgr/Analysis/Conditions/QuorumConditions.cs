@@ -14,11 +14,11 @@ internal static class QuorumConditions
         [
             FindBlind(analysis.Snapshot),
             quorum,
-            ConditionKind.NoLeader.Decide(IsLeaderless(analysis, quorum.Holds), () => DescribeNoLeader(analysis)),
-            .. FindNoQuorumMargin(analysis),
+            ConditionKind.NoLeader.Decide(IsLeaderless(analysis.Raft, quorum.Holds), () => DescribeNoLeader(analysis)),
+            .. FindNoQuorumMargin(analysis.Raft),
             FindTwoLeaders(analysis.Snapshot),
-            FindDisagreement(analysis),
-            FindVoterMismatch(analysis),
+            FindDisagreement(analysis.Raft),
+            FindVoterMismatch(analysis.Raft),
         ];
     }
 
@@ -43,7 +43,7 @@ internal static class QuorumConditions
             return snapshot.AreAllMembersDown ? ConditionKind.QuorumLost.Unknown : ConditionKind.QuorumLost.No;
         }
 
-        var (following, voters) = CountVoters(analysis, NewLeaderRespondsWithin);
+        var (following, voters) = CountVoters(analysis.Raft, NewLeaderRespondsWithin);
         // A member that rejects the secret is running, and can vote.
         following += snapshot.Members.Count(member =>
             member.Outcome == Outcome.Auth && snapshot.At - member.Since >= NewLeaderRespondsWithin
@@ -54,14 +54,14 @@ internal static class QuorumConditions
             return ConditionKind.QuorumLost.Yes([
                 $"{(following == 0 ? "None" : $"Only {following}")} of {voters} voters "
                     + $"{(following > 1 ? "answer" : "answers")}; {majority} are needed.",
-                .. DescribeMissing(analysis, []),
+                .. DescribeMissing(analysis.Raft, []),
                 .. DescribeImpact(analysis),
             ]);
         }
 
         // Ignore a failed read until 10 s after the election: reads always fail while there is no leader.
         if (
-            analysis is { Snapshot.LinearizableReadUp: false, Leader: { Up: true } leader }
+            analysis is { Snapshot.LinearizableReadUp: false, Raft.Leader: { Up: true } leader }
             && !(snapshot.LinearizableReadAt - (leader.TermSince ?? leader.Since) < TimeSpan.FromSeconds(10))
         )
         {
@@ -96,9 +96,9 @@ internal static class QuorumConditions
         var snapshot = analysis.Snapshot;
         var works =
             snapshot.LinearizableReadUp is true
-            && analysis.ReportedLeader is not (null or 0)
+            && analysis.Raft.ReportedLeader is not (null or 0)
             && (
-                analysis.Leader is not { } silent
+                analysis.Raft.Leader is not { } silent
                 || snapshot.LinearizableReadAt - silent.Since > NewLeaderRespondsWithin
             );
         return
@@ -245,7 +245,7 @@ internal static class QuorumConditions
     /// voters, all configured members count as voters.</summary>
     private static (int? Following, int Voters) CountVoters(MemberAnalysis analysis, TimeSpan grace = default) =>
         analysis.Snapshot.LastVoters is { } list
-            ? (QuorumRules.CountAnswering(analysis, list, grace), list.Voters.Length)
+            ? (QuorumRules.CountAnswering(analysis.Snapshot, analysis.Members, list, grace), list.Voters.Length)
             : (analysis.Members.Count(member => member.IsPresent), analysis.Members.Length);
 
     private static IEnumerable<string> DescribeImpact(ClientAnalysis analysis) =>

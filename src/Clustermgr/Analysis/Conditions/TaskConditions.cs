@@ -18,7 +18,7 @@ internal static class TaskConditions
         var snapshot = analysis.Snapshot;
         return
         [
-            FindSchedulerDown(analysis),
+            FindSchedulerDown(analysis.Services),
             ConditionKind.SchedulerAuthRefused.Decide(
                 snapshot.Scheduler.Outcome == Outcome.Auth,
                 () =>
@@ -92,7 +92,7 @@ internal static class TaskConditions
     {
         var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler).ToList());
         var isMemberAtFault =
-            analysis.AreHeartbeatsUnreliable(snapshot.At) || analysis.Members.Any(member => member.IsSlow);
+            analysis.Raft.AreHeartbeatsUnreliable(snapshot.At) || analysis.Raft.Members.Any(member => member.IsSlow);
         bool? isDown = snapshot.Scheduler switch
         {
             // During a repair, the scheduler queries clustermgr before it answers /stats.

@@ -2,27 +2,27 @@ namespace Clustermgr.Analysis.Conditions;
 
 internal static class VolumeConditions
 {
-    public static IEnumerable<Condition> Find(ClientAnalysis analysis) =>
+    public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes) =>
         [
-            FindNoAllocatableVolumes(analysis),
-            FindNoVolumes(analysis.Figures),
-            FindVolumesUnlocking(analysis),
+            FindNoAllocatableVolumes(analysis.Raft),
+            FindNoVolumes(analysis.Storage.Figures),
+            FindVolumesUnlocking(analysis.Storage),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
-            .. FindStaleData(analysis),
-            FindVolumesNearLoss(analysis, ConditionKind.VolumeAtRisk, left => left <= 0),
-            FindVolumesNearLoss(analysis, ConditionKind.VolumeOneLossLeft, left => left == 1),
-            FindHighRisk(analysis),
+            .. FindStaleData(analysis.Raft),
+            FindVolumesNearLoss(volumes, ConditionKind.VolumeAtRisk, left => left <= 0),
+            FindVolumesNearLoss(volumes, ConditionKind.VolumeOneLossLeft, left => left == 1),
+            FindHighRisk(analysis, volumes),
         ];
 
     /// <summary>Whether the unavailable disks justify a page. An unknown risk does too, unless a faulty member is the
     /// reason why it is unknown.</summary>
-    private static Condition FindHighRisk(ClientAnalysis analysis)
+    private static Condition FindHighRisk(ClientAnalysis analysis, VolumeAnalysis volumes)
     {
-        var (snapshot, risk) = (analysis.Snapshot, analysis.Risk);
+        var (snapshot, risk) = (analysis.Snapshot, volumes.Risk);
         var areWritesThreatened =
             analysis.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes
-            || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis).Any(idc => idc.Hosts < 0));
-        var isHidden = snapshot.LinearizableReadUp is not true || analysis.AreHeartbeatsUnreliable(snapshot.At);
+            || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0));
+        var isHidden = snapshot.LinearizableReadUp is not true || analysis.Raft.AreHeartbeatsUnreliable(snapshot.At);
         return ConditionKind.RiskHigh.Decide(
             risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),
             isKnown: risk.UnknownReason is null
@@ -32,15 +32,15 @@ internal static class VolumeConditions
     /// <summary>If only the worst-case estimate is near data loss, the condition is unknown and does not
     /// page.</summary>
     /// <param name="isNear">Selects volumes by the number of units that they can still lose.</param>
-    private static Condition FindVolumesNearLoss(VolumeAnalysis analysis, ConditionKind kind, Func<int, bool> isNear)
+    private static Condition FindVolumesNearLoss(VolumeAnalysis volumes, ConditionKind kind, Func<int, bool> isNear)
     {
-        var risk = analysis.Risk;
+        var risk = volumes.Risk;
         var near = risk
             .Losses.Where(loss => isNear(loss.Left) && isNear(loss.BestLeft))
             .Select(loss => (loss.Mode.Name, Left: loss.BestLeft))
             .ToList();
         // Fall back to the volume scan: its health scores include disks that the exporter cannot identify.
-        if (near.Count == 0 && risk.UnknownReason is not null && analysis.Snapshot.VolumeScan is { } scan)
+        if (near.Count == 0 && risk.UnknownReason is not null && volumes.Snapshot.VolumeScan is { } scan)
         {
             near =
             [

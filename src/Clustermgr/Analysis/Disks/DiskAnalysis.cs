@@ -1,33 +1,59 @@
 namespace Clustermgr.Analysis.Disks;
 
 /// <summary>The third stage of the analysis: the state of each disk, and the leader's disk statistics.</summary>
-public class DiskAnalysis : HostAnalysis
+public sealed class DiskAnalysis
 {
     private static readonly TimeSpan HangRetention = TimeSpan.FromMinutes(2);
 
-    public DiskMap DiskMap => field ??= new(this);
+    // These visit every disk or host, and most analyses are replaced before anything reads them.
+    private readonly Lazy<DiskHealths> _health;
+    private readonly Lazy<DiskMap> _map;
+    private readonly Lazy<ImmutableArray<FailingShards>> _failingShards;
+    private readonly Lazy<ImmutableArray<IdcReserve>> _reserves;
 
-    public DiskHealths Health => field ??= new(Snapshot);
+    public DiskAnalysis(MemberAnalysis raft, HostAnalysis services)
+    {
+        (Raft, Services) = (raft, services);
+        LeaderStat = AddOmittedDisks(raft.Leader?.Reading);
+        Figures = AddOmittedDisks(Snapshot.RecentStatistics);
+        ReturnedBlobnodes =
+        [
+            .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(services.Hosts.UnusableBlobnodes),
+            .. raft.AreHeartbeatsUnreliable(Snapshot.At)
+                ? []
+                : services.Hosts.Get(Liveness.Running).Select(host => host.Url),
+        ];
+        _health = new(() => new(Snapshot));
+        _map = new(() => new(this));
+        _failingShards = new(() => Disks.FailingShards.Find(this));
+        _reserves = new(() => Snapshot.HostChunks?.GetReserves(services.Hosts.UnusableBlobnodes) ?? []);
+    }
 
-    public ImmutableArray<FailingShards> FailingShards =>
-        field.IsDefault ? field = Disks.FailingShards.Find(this) : field;
+    public MemberAnalysis Raft { get; }
+
+    public HostAnalysis Services { get; }
+
+    public ClusterSnapshot Snapshot => Raft.Snapshot;
+
+    public ClusterMemory Memory => Raft.Memory;
+
+    public DiskMap DiskMap => _map.Value;
+
+    public DiskHealths Health => _health.Value;
+
+    public ImmutableArray<FailingShards> FailingShards => _failingShards.Value;
 
     /// <summary>The leader's /stat response; null without a leader.</summary>
-    public StatReading? LeaderStat => field ??= AddOmittedDisks(Leader?.Reading);
+    public StatReading? LeaderStat { get; }
 
     /// <summary>The leader's /stat response, or that of the previous leader during an election.</summary>
-    public StatReading? Figures => field ??= AddOmittedDisks(Snapshot.RecentStatistics);
+    public StatReading? Figures { get; }
 
     /// <summary>The chunks that a repair can use in each IDC; empty until the disk list has been read.</summary>
-    public ImmutableArray<IdcReserve> Reserves =>
-        field.IsDefault ? field = Snapshot.HostChunks?.GetReserves(Hosts.UnusableBlobnodes) ?? [] : field;
+    public ImmutableArray<IdcReserve> Reserves => _reserves.Value;
 
     /// <summary>URLs of the blobnodes that have recovered, but that members may still count as expired.</summary>
-    private HashSet<string> ReturnedBlobnodes =>
-        field ??= [
-            .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(Hosts.UnusableBlobnodes),
-            .. AreHeartbeatsUnreliable(Snapshot.At) ? [] : Hosts.Get(Liveness.Running).Select(host => host.Url),
-        ];
+    private HashSet<string> ReturnedBlobnodes { get; }
 
     /// <summary>The repair capacity of an IDC; null until its disks have been listed.</summary>
     public IdcReserve? FindReserve(string idc) =>
@@ -38,7 +64,11 @@ public class DiskAnalysis : HostAnalysis
     /// <summary>Counts disks that clustermgr lists as available, but that are missing or on a failed
     /// blobnode.</summary>
     public long CountOffline(IdcReading idc) =>
-        CountAvailable(idc, Hosts.UnusableBlobnodes, Hosts.LostDisks.Count(lost => lost.Host.Idc == idc.Idc));
+        CountAvailable(
+            idc,
+            Services.Hosts.UnusableBlobnodes,
+            Services.Hosts.LostDisks.Count(lost => lost.Host.Idc == idc.Idc)
+        );
 
     /// <summary>Counts disks that clustermgr cannot use, including healthy disks whose heartbeats are lost.</summary>
     public long? CountUnusable(IdcReading idc)
@@ -69,7 +99,8 @@ public class DiskAnalysis : HostAnalysis
         }
 
         // Until the disk list is read, only clustermgr's count covers the disks of a host that is down.
-        var isUncounted = Snapshot.HostChunks is null && Hosts.GetUnavailable(type).Any(host => host.Idc == idc.Idc);
+        var isUncounted =
+            Snapshot.HostChunks is null && Services.Hosts.GetUnavailable(type).Any(host => host.Idc == idc.Idc);
         expired = Math.Min(
             expired - CountAvailable(idc, ReturnedBlobnodes),
             isUncounted ? long.MaxValue : GetExpiredLimit(type, idc)
@@ -104,7 +135,7 @@ public class DiskAnalysis : HostAnalysis
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
     /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
-        MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay
+        Raft.MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay
             ? long.MaxValue
         : fault.Began > DateTimeOffset.MinValue ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
         : 0;

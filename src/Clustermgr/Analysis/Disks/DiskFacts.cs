@@ -80,7 +80,7 @@ public static class DiskFacts
         }
 
         var open = chunks
-            .Hosts.Values.Where(host => host.Free > 0 && !analysis.Hosts.UnusableBlobnodes.Contains(host.Host))
+            .Hosts.Values.Where(host => host.Free > 0 && !analysis.Services.Hosts.UnusableBlobnodes.Contains(host.Host))
             .ToList();
         return from record in disks
             where record.IsUnderWay && record.Task == task

@@ -11,10 +11,12 @@ public sealed class DiskHealths
     private const double MaxSlowShare = 0.2;
 
     private readonly ClusterSnapshot _snapshot;
+    private readonly Lazy<Dictionary<int, IoWindow>> _medians;
 
     internal DiskHealths(ClusterSnapshot snapshot)
     {
         _snapshot = snapshot;
+        _medians = new(FindMedians);
         var reported =
             from host in snapshot.Hosts.Suspects
             from disk in host.Probes.FailedDisks
@@ -51,8 +53,8 @@ public sealed class DiskHealths
         || FindMeasured(io => !DiskHealthRules.IsHung(io) && io.Stalls.Any(stall => stall.Since == io.FirstReadAt))
             .Any();
 
-    private Dictionary<int, IoWindow> Medians =>
-        field ??= FindMeasured(io => io.Last is not null)
+    private Dictionary<int, IoWindow> FindMedians() =>
+        FindMeasured(io => io.Last is not null)
             .GroupBy(entry => GetSizeClass(entry.Disk), entry => entry.Io.Last!.Value)
             .Where(peers => peers.Count() >= MinPeers)
             .ToDictionary(
@@ -132,7 +134,7 @@ public sealed class DiskHealths
     private static double GetMedian(IEnumerable<double> values) => values.Order().ElementAt((values.Count() - 1) / 2);
 
     private IoWindow? FindPeers(DiskChunks disk) =>
-        Medians.TryGetValue(GetSizeClass(disk), out var peers) ? peers : null;
+        _medians.Value.TryGetValue(GetSizeClass(disk), out var peers) ? peers : null;
 
     private int CountActive() =>
         FindMeasured(io => io.Last is not null)

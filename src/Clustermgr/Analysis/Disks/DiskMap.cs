@@ -27,8 +27,8 @@ public sealed class DiskMap
     {
         var snapshot = analysis.Snapshot;
         _readOnly = snapshot.HostChunks?.ReadOnlyDisks ?? [];
-        _unloaded = [.. analysis.Hosts.LostDisks.Select(lost => lost.Disk.Id)];
-        foreach (var host in analysis.Hosts.Unhealthy.Where(host => host.IsBlobnode))
+        _unloaded = [.. analysis.Services.Hosts.LostDisks.Select(lost => lost.Disk.Id)];
+        foreach (var host in analysis.Services.Hosts.Unhealthy.Where(host => host.IsBlobnode))
         {
             var state = GetState(host);
             if (state != UnitState.Writable)
@@ -118,7 +118,7 @@ public sealed class DiskMap
 
     private static Message? FindDoubt(DiskAnalysis analysis)
     {
-        var (snapshot, hosts) = (analysis.Snapshot, analysis.Hosts);
+        var (snapshot, hosts) = (analysis.Snapshot, analysis.Services.Hosts);
         var failed = hosts.GetUnavailable(ServiceRecord.Blobnode).ToList();
         if (
             analysis.Figures?.Blobnodes is not { } figures

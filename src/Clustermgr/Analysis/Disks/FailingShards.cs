@@ -36,7 +36,7 @@ public sealed record FailingShards(HostState Host, DiskChunks? Disk)
                     .Any(io =>
                         io.Stalls.Any(stall => stall.Samples > 1) && !analysis.Snapshot.Disks.HasLeftService(io.Id)
                     )
-            let host = analysis.Hosts.Find(entry.Key)
+            let host = analysis.Services.Hosts.Find(entry.Key)
             where host is { Liveness: not Liveness.Slow }
             let disks = analysis.Snapshot.LastHostChunks?.GetDisks(entry.Key) ?? []
             orderby entry.Key

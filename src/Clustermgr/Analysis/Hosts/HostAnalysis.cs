@@ -1,13 +1,12 @@
 namespace Clustermgr.Analysis.Hosts;
 
 /// <summary>The second stage of the analysis: the state of each blobnode, proxy and scheduler.</summary>
-public class HostAnalysis : MemberAnalysis
+public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
 {
-    public HostStates Hosts
-    {
-        get => field ??= new(Snapshot.Hosts, [.. Snapshot.Hosts.Suspects.Select(Decide)]);
-        init;
-    }
+    public ClusterSnapshot Snapshot => Raft.Snapshot;
+
+    public static HostAnalysis Analyze(MemberAnalysis raft) =>
+        new(raft, new(raft.Snapshot.Hosts, [.. raft.Snapshot.Hosts.Suspects.Select(host => Decide(raft, host))]));
 
     /// <summary>The IDCs whose blobnodes are all out of service, sorted by name. An IDC with a single blobnode does not
     /// count, and no IDC counts if all are down: those cases are reported as failed hosts.</summary>
@@ -79,9 +78,11 @@ public class HostAnalysis : MemberAnalysis
     /// <summary>Whether a failed probe of this host can be trusted. A firewall may reject or drop probes, so a probe
     /// must have reached this service in this IDC before. An IDC often has only one proxy or scheduler; for those, it
     /// is enough that probes have reached the service somewhere, and any host in the IDC.</summary>
-    public bool IsVerified(HostRecord host)
+    public bool IsVerified(HostRecord host) => IsVerified(Snapshot, host);
+
+    private static bool IsVerified(ClusterSnapshot snapshot, HostRecord host)
     {
-        var reached = Snapshot.Hosts.Reached;
+        var reached = snapshot.Hosts.Reached;
         if (host.Probes.Verdict is ProbeOutcome.Foreign or ProbeOutcome.LocalFailure)
         {
             return false;
@@ -95,10 +96,11 @@ public class HostAnalysis : MemberAnalysis
             );
     }
 
-    private HostState Decide(HostRecord host)
+    private static HostState Decide(MemberAnalysis raft, HostRecord host)
     {
-        var listedAt = Snapshot.Hosts.ListedAt[host.Service];
-        var retired = Snapshot
+        var snapshot = raft.Snapshot;
+        var listedAt = snapshot.Hosts.ListedAt[host.Service];
+        var retired = snapshot
             .Disks.ByHost[host.Url]
             .Where(disk => !disk.IsDropping)
             .Select(disk => disk.Disk.Id)
@@ -106,25 +108,25 @@ public class HostAnalysis : MemberAnalysis
         // A missing disk counts as lost only if clustermgr also reports expired disks in the IDC. Read-only disks are
         // exempt, because clustermgr never counts them as expired.
         var isAnyExpired =
-            Snapshot.RecentStatistics?.Blobnodes?.Idcs.Any(idc => idc.Idc == host.Idc && idc.Expired > 0) is true;
+            snapshot.RecentStatistics?.Blobnodes?.Idcs.Any(idc => idc.Idc == host.Idc && idc.Expired > 0) is true;
         var lost = host.Probes.MissingDisks.RemoveAll(disk =>
-            Snapshot.Disks.HasLeftService(disk.Id) || !(isAnyExpired || disk.IsReadonly)
+            snapshot.Disks.HasLeftService(disk.Id) || !(isAnyExpired || disk.IsReadonly)
         );
         var liveness = LivenessRules.Decide(
             new(host.Service, host.Probes.Verdict, IsExpired: host.ExpiredSince is not null)
             {
-                IsVerified = IsVerified(host),
-                ProbeAge = Snapshot.At - host.Probes.Since,
+                IsVerified = IsVerified(snapshot, host),
+                ProbeAge = snapshot.At - host.Probes.Since,
                 ProbeAgeAtListing = listedAt - host.Probes.Since,
-                IsMemberFaulty = AreHeartbeatsUnreliable(listedAt),
-                PredatesMemberFault = host.ExpiredSince < MemberFault?.Began,
-                MayBePartitioned = Snapshot.MayBePartitioned,
+                IsMemberFaulty = raft.AreHeartbeatsUnreliable(listedAt),
+                PredatesMemberFault = host.ExpiredSince < raft.MemberFault?.Began,
+                MayBePartitioned = snapshot.MayBePartitioned,
                 IsSlow = host.Probes.Latency.IsSlow,
                 HasLostDisks = !lost.IsEmpty,
                 HasNoDisksLeft =
                     retired.Count > 0
-                    && Snapshot.HostChunks?.Knows(host.Idc) is true
-                    && Snapshot.HostChunks.GetDisks(host.Url).All(disk => retired.Contains(disk.Id)),
+                    && snapshot.HostChunks?.Knows(host.Idc) is true
+                    && snapshot.HostChunks.GetDisks(host.Url).All(disk => retired.Contains(disk.Id)),
             }
         );
         return new(host, liveness) { LostDisks = liveness == Liveness.DiskLost ? lost : [] };

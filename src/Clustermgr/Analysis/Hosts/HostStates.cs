@@ -22,17 +22,18 @@ public sealed class HostStates(HostRecords records, ImmutableArray<HostState> de
     public IEnumerable<HostState> All => records.All.Select(GetState);
 
     /// <summary>URLs of the blobnodes that cannot store data, including retired blobnodes.</summary>
-    public ImmutableHashSet<string> UnusableBlobnodes =>
-        field ??= [
-            .. Unhealthy
-                .Where(host => host.IsBlobnode && (host.Liveness.IsUnavailable || host.Liveness == Liveness.Retired))
-                .Select(host => host.Url),
-        ];
+    public ImmutableHashSet<string> UnusableBlobnodes { get; } =
+    [
+        .. decided
+            .Where(host => host.IsBlobnode && (host.Liveness.IsUnavailable || host.Liveness == Liveness.Retired))
+            .Select(host => host.Url),
+    ];
 
     public IEnumerable<(HostState Host, DiskChunks Disk)> LostDisks =>
         Unhealthy.SelectMany(host => host.LostDisks, (host, disk) => (host, disk));
 
-    private ILookup<string, HostState> UnhealthyByUrl => field ??= Unhealthy.ToLookup(host => host.Url);
+    private ILookup<string, HostState> UnhealthyByUrl { get; } =
+        decided.Where(host => host.Liveness != Liveness.Healthy).ToLookup(host => host.Url);
 
     public IEnumerable<HostState> Get(string service) =>
         records.All.Where(host => host.Service == service).Select(GetState);

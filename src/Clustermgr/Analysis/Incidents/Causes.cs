@@ -270,7 +270,7 @@ internal static class Causes
         },
         new(
             "shards_fail",
-            analysis => DiskCauses.FindFailingShards(analysis.FailingShards),
+            analysis => DiskCauses.FindFailingShards(analysis.Storage.FailingShards),
             [ShardRequestsFail, .. OfClients]
         )
         {

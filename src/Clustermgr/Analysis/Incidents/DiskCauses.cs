@@ -17,18 +17,18 @@ internal static class DiskCauses
     public static IEnumerable<Fault> FindCorrupt(ConditionAnalysis analysis)
     {
         var disks = analysis
-            .Health.Get(DiskHealth.Corrupt)
-            .ToLookup(disk => DiskHealthRules.IsWidespread(analysis.Health.GetDamage(disk)));
+            .Storage.Health.Get(DiskHealth.Corrupt)
+            .ToLookup(disk => DiskHealthRules.IsWidespread(analysis.Storage.Health.GetDamage(disk)));
         return
         [
             .. Find(analysis, DiskHealth.Corrupt, Messages.DiskCorrupt, Retire, disks[true]),
-            .. Combine(analysis, [.. disks[false]], Describe, _ => [])
+            .. Combine(analysis.Storage, [.. disks[false]], Describe, _ => [])
                 .Select(fault => fault with { CanCause = condition => condition.Subject.Disk.Length > 0 }),
         ];
 
         Message Describe(ulong id, Message place)
         {
-            var shards = analysis.Health.GetDamage(disks[false].First(disk => disk.Id == id))!.BadShards;
+            var shards = analysis.Storage.Health.GetDamage(disks[false].First(disk => disk.Id == id))!.BadShards;
             return Messages.DiskHas(
                 id,
                 Message.ForCount(shards, "shard", Pluralizer.Count(shards, "bad shard")),
@@ -76,7 +76,7 @@ internal static class DiskCauses
         // A disk that so far only its blobnode reports as failed will be marked broken, unless it is being dropped.
         var records = analysis.Snapshot.Disks.Disks;
         var failed = analysis
-            .Health.Get(DiskHealth.Failed)
+            .Storage.Health.Get(DiskHealth.Failed)
             .Select(disk =>
                 records.FirstOrDefault(record => record.Disk.Id == disk.Id) ?? new(disk, DiskState.Broken, default)
             )
@@ -92,11 +92,11 @@ internal static class DiskCauses
 
         return
         [
-            DescribeFailure(analysis, failed[0], failed.Count) with
+            DescribeFailure(analysis.Storage, failed[0], failed.Count) with
             {
                 Narrow = subject =>
                     failed.Find(record => $"{record.Disk.Id}" == subject.Disk) is { } own
-                        ? DescribeFailure(analysis, own, 1)
+                        ? DescribeFailure(analysis.Storage, own, 1)
                         : null,
             },
         ];
@@ -146,10 +146,10 @@ internal static class DiskCauses
         IEnumerable<DiskReading>? disks = null
     )
     {
-        var hosts = (disks ?? analysis.Health.Get(health))
+        var hosts = (disks ?? analysis.Storage.Health.Get(health))
             .GroupBy(disk => disk.Host)
-            .ToLookup(analysis.Health.AreWholeHost);
-        var single = Combine(analysis, [.. hosts[false].SelectMany(host => host)], describe, remedy);
+            .ToLookup(analysis.Storage.Health.AreWholeHost);
+        var single = Combine(analysis.Storage, [.. hosts[false].SelectMany(host => host)], describe, remedy);
         return hosts[true].Any() ? single.Prepend(OfHosts([.. hosts[true].Select(host => host.First())])) : single;
 
         Fault OfHosts(List<DiskReading> whole) =>
@@ -161,7 +161,7 @@ internal static class DiskCauses
                 new RemediationStep(RemediationAction.CheckController, [.. whole.Select(disk => GetName(disk.Host))])
             )
             {
-                Caveat = analysis.Health.DescribeGap(whole[0]),
+                Caveat = analysis.Storage.Health.DescribeGap(whole[0]),
                 CanCause = condition =>
                     condition.Subject.Disk.Length == 0 || whole.Exists(disk => disk.Host == condition.Subject.Host),
                 Narrow = subject => whole.Find(disk => disk.Host == subject.Host) is { } own ? OfHosts([own]) : null,

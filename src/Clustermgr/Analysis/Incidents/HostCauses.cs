@@ -4,12 +4,12 @@ internal static class HostCauses
 {
     public static IEnumerable<Fault> FindDeadIdcs(ConditionAnalysis analysis)
     {
-        if (analysis.FindDeadIdcs() is not { IsEmpty: false } dead)
+        if (analysis.Services.FindDeadIdcs() is not { IsEmpty: false } dead)
         {
             return [];
         }
         var hosts = analysis
-            .Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsUnavailable)
+            .Services.Hosts.Unhealthy.Where(host => dead.Contains(host.Idc) && host.Liveness.IsUnavailable)
             .ToList();
         // Suspect power or network only if hosts are unreachable: a host that refuses connections has both.
         var isDark = hosts.Exists(host =>
@@ -43,7 +43,7 @@ internal static class HostCauses
                 Hosts = [.. hosts.Where(host => host.IsBlobnode)],
                 CanCause = condition =>
                     condition.Kind != ConditionKind.SchedulerLeaderDown
-                    || analysis.FindLeadingSchedulers().All(scheduler => dead.Contains(scheduler.Idc)),
+                    || analysis.Services.FindLeadingSchedulers().All(scheduler => dead.Contains(scheduler.Idc)),
             },
         ];
     }
@@ -54,7 +54,7 @@ internal static class HostCauses
             .Select(found =>
             {
                 var proxies = analysis
-                    .Hosts.Get(ServiceRecord.Proxy)
+                    .Services.Hosts.Get(ServiceRecord.Proxy)
                     .Where(proxy => proxy.Idc == found.Subject.Idc)
                     .ToList();
                 return new Fault(
@@ -69,19 +69,19 @@ internal static class HostCauses
                         condition.Subject.Task is "" or ServiceRecord.Proxy
                         && (
                             condition.Kind != ConditionKind.ConnectionsBlocked
-                            || !analysis.Hosts.Get(Liveness.NotAccepting).Except(proxies).Any()
+                            || !analysis.Services.Hosts.Get(Liveness.NotAccepting).Except(proxies).Any()
                         ),
                 };
             });
 
     public static IEnumerable<Fault> FindOfflineServices(ConditionAnalysis analysis) =>
         analysis
-            .Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsUnavailable)
+            .Services.Hosts.Unhealthy.Where(host => !host.IsBlobnode && host.Liveness.IsUnavailable)
             .GroupBy(host => host.Idc, StringComparer.Ordinal)
             .SelectMany(idc => Of(analysis, [.. idc]));
 
     public static IEnumerable<Fault> FindFailedBlobnodes(ConditionAnalysis analysis) =>
-        OfFailedBlobnodes(analysis, [.. analysis.FindFailedBlobnodes()]);
+        OfFailedBlobnodes(analysis, [.. analysis.Services.FindFailedBlobnodes()]);
 
     private static IEnumerable<Fault> OfFailedBlobnodes(ConditionAnalysis analysis, List<HostState> hosts)
     {
@@ -102,7 +102,7 @@ internal static class HostCauses
 
     public static IEnumerable<Fault> FindBlockedHosts(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.ConnectionsBlocked)
-            ? Of(analysis, [.. analysis.Hosts.Get(Liveness.NotAccepting)])
+            ? Of(analysis, [.. analysis.Services.Hosts.Get(Liveness.NotAccepting)])
             : [];
 
     /// <param name="serveClients">True selects blobnodes and proxies; false selects schedulers.</param>
@@ -111,7 +111,7 @@ internal static class HostCauses
                 analysis,
                 [
                     .. analysis
-                        .Hosts.Get(Liveness.Slow)
+                        .Services.Hosts.Get(Liveness.Slow)
                         .Where(host => (host.Service != ServiceRecord.Scheduler) == serveClients),
                 ]
             )
@@ -126,7 +126,7 @@ internal static class HostCauses
 
     public static IEnumerable<Fault> FindLostDisks(ConditionAnalysis analysis) =>
         analysis
-            .Hosts.LostDisks.GroupBy(lost => lost.Host.Idc, StringComparer.Ordinal)
+            .Services.Hosts.LostDisks.GroupBy(lost => lost.Host.Idc, StringComparer.Ordinal)
             .Select(idc =>
             {
                 var (host, disk) = idc.First();
@@ -151,7 +151,7 @@ internal static class HostCauses
 
     /// <summary>After hosts recover, members reject clients until their next five-minute statistics refresh.</summary>
     public static IEnumerable<Fault> FindReturningHosts(ConditionAnalysis analysis) =>
-        analysis.Writes?.Obstacle == WriteObstacle.Returning
+        analysis.Clients.Writes?.Obstacle == WriteObstacle.Returning
             ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
             : [];
 

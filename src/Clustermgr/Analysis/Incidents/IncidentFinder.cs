@@ -17,12 +17,12 @@ internal static partial class IncidentFinder
     public static ImmutableArray<Incident> Find(ConditionAnalysis analysis)
     {
         var left = analysis.Holding.ToList();
-        if (left.Count == 0 && analysis.Writes?.Obstacle is null && analysis.Reads?.Obstacle is null)
+        if (left.Count == 0 && analysis.Clients.Writes?.Obstacle is null && analysis.Clients.Reads?.Obstacle is null)
         {
             return [];
         }
         var found = new List<Incident>();
-        var (writes, reads) = (analysis.Writes, analysis.Reads);
+        var (writes, reads) = (analysis.Clients.Writes, analysis.Clients.Reads);
         foreach (var cause in Causes.All)
         {
             foreach (var fault in cause.Find(analysis))
@@ -119,7 +119,7 @@ internal static partial class IncidentFinder
         {
             // Missing proxies always affect clients, even if an earlier cause was already blamed for their failures.
             (impact, impactText) = explained.Exists(condition => condition.Kind == ConditionKind.ProxiesDown)
-                ? DescribeImpact(analysis.Reads, analysis.Reads)
+                ? DescribeImpact(analysis.Clients.Reads, analysis.Clients.Reads)
                 : (cause.Impact, cause.ImpactText);
         }
         return new(
@@ -144,7 +144,7 @@ internal static partial class IncidentFinder
             IsLocal = cause.IsLocal,
             IsFelt = clients != default,
             Hosts = fault.Hosts,
-            Risk = (fault.Caveat, cause.StatesRisk ? analysis.RiskText : null) switch
+            Risk = (fault.Caveat, cause.StatesRisk ? analysis.Volumes.RiskText : null) switch
             {
                 ({ } caveat, { } risk) => Messages.Sentences(caveat, risk),
                 var (caveat, risk) => caveat ?? risk,
@@ -181,7 +181,7 @@ internal static partial class IncidentFinder
         )
         {
             Explains = condition => same.Exists(condition.IsSameAs),
-            Risk = OfDisks.Contains(kind) ? analysis.RiskText : null,
+            Risk = OfDisks.Contains(kind) ? analysis.Volumes.RiskText : null,
         };
     }
 

@@ -6,15 +6,15 @@ internal static class MemberCauses
     private static readonly TimeSpan ElectionLasts = TimeSpan.FromSeconds(40);
 
     public static IEnumerable<Fault> FindPartitionedExporter(ConditionAnalysis analysis) =>
-        analysis is { IsExporterPartitioned: true, Snapshot.AreAllMembersDown: true }
+        analysis is { Memory.IsExporterPartitioned: true, Snapshot.AreAllMembersDown: true }
             ? [new(Messages.MostClustersUnreachable, new RemediationStep(RemediationAction.ConnectExporter))]
             : [];
 
     /// <summary>If most members respond with 403, the cluster is running and the exporter's secret is wrong.</summary>
     public static IEnumerable<Fault> FindRejectedSecret(ConditionAnalysis analysis)
     {
-        var rejecting = Names(analysis.Members.Where(member => member.Record.Outcome == Outcome.Auth));
-        return analysis.Holds(ConditionKind.ClusterBlind) && rejecting.Length * 2 > analysis.Members.Length
+        var rejecting = Names(analysis.Raft.Members.Where(member => member.Record.Outcome == Outcome.Auth));
+        return analysis.Holds(ConditionKind.ClusterBlind) && rejecting.Length * 2 > analysis.Raft.Members.Length
             ? [new(Messages.SecretRejected, new RemediationStep(RemediationAction.GiveSecret, rejecting))]
             : [];
     }
@@ -25,38 +25,42 @@ internal static class MemberCauses
         && !SetupCauses.Find(analysis).Any()
             ?
             [
-                new(Messages.NoMemberAnswers, Revive(analysis.Members))
+                new(Messages.NoMemberAnswers, Revive(analysis.Raft.Members))
                 {
                     // A blobnode that refuses connections or is hung is a separate fault.
                     CanCause = condition =>
-                        analysis.Hosts.Find(condition.Subject.Host)?.Liveness is not (Liveness.Down or Liveness.Hung),
+                        analysis.Services.Hosts.Find(condition.Subject.Host)?.Liveness
+                            is not (Liveness.Down or Liveness.Hung),
                 },
             ]
             : [];
 
     public static IEnumerable<Fault> FindLostQuorum(ConditionAnalysis analysis)
     {
-        if (analysis.Members.Any(member => IsStuck(analysis, member)))
+        if (analysis.Raft.Members.Any(member => IsStuck(analysis, member)))
         {
             return [];
         }
 
         if (IsAlone(analysis) && !IsElecting(analysis))
         {
-            return [new(Messages.FindsNoMajority(analysis.Members[0].Name), Rejoin(analysis))];
+            return [new(Messages.FindsNoMajority(analysis.Raft.Members[0].Name), Rejoin(analysis.Raft))];
         }
 
-        var missing = Revive(GetDown(analysis));
+        var missing = Revive(GetDown(analysis.Raft));
         var connect = new RemediationStep(
             RemediationAction.ConnectMember,
-            Names(analysis.Members.Where(member => member.Record.Up))
+            Names(analysis.Raft.Members.Where(member => member.Record.Up))
         );
         if (
             analysis.Holds(ConditionKind.QuorumLost)
-            || (analysis.Holds(ConditionKind.NoLeader) && !MayHaveMajority(analysis))
+            || (analysis.Holds(ConditionKind.NoLeader) && !MayHaveMajority(analysis.Raft))
         )
         {
-            return [missing.IsEmpty ? new(Messages.ReadsReachNoQuorum, connect) : new(DescribeLoss(analysis), missing)];
+            return
+            [
+                missing.IsEmpty ? new(Messages.ReadsReachNoQuorum, connect) : new(DescribeLoss(analysis.Raft), missing),
+            ];
         }
 
         return analysis.Holds(ConditionKind.NoLeader) && !IsElecting(analysis)
@@ -70,34 +74,34 @@ internal static class MemberCauses
             [
                 new(
                     Messages.NoMemberLeads,
-                    [RemediationStep.Wait(Messages.WaitForElection), .. IsAlone(analysis) ? Rejoin(analysis) : []]
+                    [RemediationStep.Wait(Messages.WaitForElection), .. IsAlone(analysis) ? Rejoin(analysis.Raft) : []]
                 ),
             ]
             : [];
 
     /// <summary>When a poll times out, a slow member appears down, and a slow leader appears lost.</summary>
     public static IEnumerable<Fault> FindSlow(ConditionAnalysis analysis) =>
-        from member in analysis.Members
+        from member in analysis.Raft.Members
         where member.IsSlow
         select new Fault(Messages.IsSlow(member.Name), new RemediationStep(RemediationAction.CheckLoad, member.Name))
         {
             Members = [member.Name],
             CanCause = condition =>
                 condition.Subject.Member.Length > 0
-                || (condition.Kind == ConditionKind.NoLeader && Leads(analysis, member)),
+                || (condition.Kind == ConditionKind.NoLeader && Leads(analysis.Raft, member)),
         };
 
     /// <summary>The remediation restarts a stuck member only if the other members form a majority.</summary>
     public static IEnumerable<Fault> FindStuck(ConditionAnalysis analysis) =>
-        from member in analysis.Members
+        from member in analysis.Raft.Members
         where IsStuck(analysis, member)
         select new Fault(
             Messages.IsStuck(member.Name),
-            CanElect(analysis)
+            CanElect(analysis.Raft)
                 ? Revive([member])
                 :
                 [
-                    .. Revive(GetDown(analysis).Where(other => !IsStuck(analysis, other))),
+                    .. Revive(GetDown(analysis.Raft).Where(other => !IsStuck(analysis, other))),
                     new(RemediationAction.CheckLoad, member.Name),
                 ]
         )
@@ -105,32 +109,32 @@ internal static class MemberCauses
             Members = [member.Name],
             CanCause = condition =>
                 condition.Kind == ConditionKind.NoLeader
-                    ? Leads(analysis, member)
+                    ? Leads(analysis.Raft, member)
                     : condition.Kind == ConditionKind.MemberDown
-                        || analysis.Writes?.Obstacle is WriteObstacle.Hangs or WriteObstacle.Canary,
+                        || analysis.Clients.Writes?.Obstacle is WriteObstacle.Hangs or WriteObstacle.Canary,
         };
 
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>
-        from member in analysis.Members
+        from member in analysis.Raft.Members
         where member.IsHung
-        select Of(analysis, member, Messages.Hangs(member.Name), Revive([member]));
+        select Of(analysis.Raft, member, Messages.Hangs(member.Name), Revive([member]));
 
     public static IEnumerable<Fault> FindUnreachable(ConditionAnalysis analysis, bool blocksHeartbeats) =>
-        from member in analysis.Members
+        from member in analysis.Raft.Members
         where
             member.IsHostDown && member.BlocksHeartbeats == blocksHeartbeats && (blocksHeartbeats || !member.IsRetired)
-        select Of(analysis, member, Messages.MemberHostUnreachable(member.Name), Revive([member]));
+        select Of(analysis.Raft, member, Messages.MemberHostUnreachable(member.Name), Revive([member]));
 
     /// <summary>The remediation stops a partitioned member only if the others keep the quorum without it.</summary>
     public static IEnumerable<Fault> FindPartitioned(ConditionAnalysis analysis) =>
-        from pair in analysis.Members.Zip(analysis.WritesByMember)
+        from pair in analysis.Raft.Members.Zip(analysis.Clients.WritesByMember)
         where pair.First.Raft == RaftStanding.Partitioned || pair.Second?.Obstacle == WriteObstacle.CutOff
         let name = pair.First.Name
         select Of(
-            analysis,
+            analysis.Raft,
             pair.First,
             Messages.Partitioned(name),
-            analysis is { Leader.Up: true, QuorumMargin: >= 0 }
+            analysis is { Raft.Leader.Up: true, Raft.QuorumMargin: >= 0 }
                 ?
                 [
                     new(RemediationAction.StopMember, name),
@@ -141,10 +145,10 @@ internal static class MemberCauses
         );
 
     public static IEnumerable<Fault> FindRemoved(ConditionAnalysis analysis) =>
-        from member in analysis.Members
+        from member in analysis.Raft.Members
         where member.Raft == RaftStanding.Removed
         select Of(
-            analysis,
+            analysis.Raft,
             member,
             Messages.RemovedAndRuns(member.Name),
             [new(RemediationAction.StopMember, member.Name)]
@@ -152,14 +156,14 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindReadOnly(ConditionAnalysis analysis)
     {
-        var names = Names(analysis.Members.Where(member => member.Record is { Up: true, Reading.ReadOnly: true }));
+        var names = Names(analysis.Raft.Members.Where(member => member.Record is { Up: true, Reading.ReadOnly: true }));
         if (names.IsEmpty)
         {
             return [];
         }
 
         var isSafe = analysis
-            .Members.Zip(analysis.SafeToRestart)
+            .Raft.Members.Zip(analysis.Raft.SafeToRestart)
             .All(pair => pair.Second is true || !names.Contains(pair.First.Name));
         return
         [
@@ -167,7 +171,7 @@ internal static class MemberCauses
                 names is [var only] ? Messages.IsReadOnly(only) : Messages.AreReadOnly(string.Join(", ", names)),
                 isSafe
                     ? [new(RemediationAction.OpenMember, names)]
-                    : [.. Revive(GetDown(analysis)), RemediationStep.Wait(Messages.WaitForSafeRestart)]
+                    : [.. Revive(GetDown(analysis.Raft)), RemediationStep.Wait(Messages.WaitForSafeRestart)]
             )
             {
                 Members = names,
@@ -176,11 +180,11 @@ internal static class MemberCauses
     }
 
     public static IEnumerable<Fault> FindDown(ConditionAnalysis analysis) =>
-        from member in analysis.Members
+        from member in analysis.Raft.Members
         where analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)) && !IsStuck(analysis, member)
         let timesOut = member.Record.Outcome == Outcome.Timeout
         let what = timesOut ? Messages.IsNotResponding(member.Name) : Messages.IsDown(member.Name)
-        select Of(analysis, member, what, Revive([member]));
+        select Of(analysis.Raft, member, what, Revive([member]));
 
     /// <summary>Whether this is a sidecar that sees only its own member, and that member has no leader.</summary>
     private static bool IsAlone(ConditionAnalysis analysis) =>
@@ -203,10 +207,10 @@ internal static class MemberCauses
         member.Record.NodeId == analysis.ReportedLeader;
 
     private static bool IsElecting(ConditionAnalysis analysis) =>
-        MayHaveMajority(analysis)
+        MayHaveMajority(analysis.Raft)
         && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader.No) < ElectionLasts
         // If the member considers all disks expired, it has had no leader for minutes: too long for an election.
-        && !(IsAlone(analysis) && analysis.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
+        && !(IsAlone(analysis) && analysis.Clients.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
     /// <summary>A member that times out but still votes is reported as stuck only if it leads, is needed for the
     /// quorum, or blocks heartbeats. Otherwise it is only not responding.</summary>
@@ -215,9 +219,12 @@ internal static class MemberCauses
         // A leader that has just been elected pauses like this.
         && !(IsElecting(analysis) && analysis.Snapshot.At - analysis.Snapshot.HighestTermSeen?.Since < ElectionLasts)
         && (
-            Leads(analysis, member)
-            || !CanElect(analysis)
-            || (analysis.Writes?.Obstacle == WriteObstacle.Hangs && !analysis.Members.Any(other => other.IsHung))
+            Leads(analysis.Raft, member)
+            || !CanElect(analysis.Raft)
+            || (
+                analysis.Clients.Writes?.Obstacle == WriteObstacle.Hangs
+                && !analysis.Raft.Members.Any(other => other.IsHung)
+            )
         );
 
     private static Message DescribeLoss(MemberAnalysis analysis) =>

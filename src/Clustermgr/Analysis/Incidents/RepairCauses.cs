@@ -30,7 +30,7 @@ internal static class RepairCauses
 
     /// <summary>Finds IDCs with fewer disks than the widest code mode needs, and names a lost disk if known.</summary>
     public static IEnumerable<Fault> FindTooFewDisks(ConditionAnalysis analysis) =>
-        from idc in analysis.Figures?.Blobnodes?.Idcs ?? []
+        from idc in analysis.Storage.Figures?.Blobnodes?.Idcs ?? []
         let mode = analysis.Snapshot.WidestCodeMode
         where idc.Available < mode?.HostsPerIdc && analysis.Holds(ConditionKind.NoSpareDisk, new(Idc: idc.Idc))
         let tooFew = Messages.TooFewDisks(idc.Idc, idc.Available, mode!.HostsPerIdc, mode!.Name)
@@ -42,11 +42,11 @@ internal static class RepairCauses
     public static IEnumerable<Fault> FindDropsWithoutTarget(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        var full = (analysis.Figures?.Blobnodes?.Idcs ?? [])
-            .Where(idc => analysis.FindReserve(idc.Idc)?.Usable == 0)
+        var full = (analysis.Storage.Figures?.Blobnodes?.Idcs ?? [])
+            .Where(idc => analysis.Storage.FindReserve(idc.Idc)?.Usable == 0)
             .Select(idc => idc.Idc);
         var crowded = DiskFacts
-            .GetRepairTargets(analysis, TaskReading.DiskDrop)
+            .GetRepairTargets(analysis.Storage, TaskReading.DiskDrop)
             .Where(target => target.Hosts == 0)
             .Select(target => target.Disk.Idc);
         var isOn = snapshot.Switches.Any(entry => entry is { Key: TaskReading.DiskDrop, State: SwitchState.Enabled });
@@ -70,15 +70,17 @@ internal static class RepairCauses
         {
             return [];
         }
-        var isRunning = analysis.FindLeadingSchedulers().Any(analysis.IsVerified);
+        var isRunning = analysis.Services.FindLeadingSchedulers().Any(analysis.Services.IsVerified);
         var steps = HostCauses.Revive(
             analysis,
-            analysis.FindLeadingSchedulers().Union(analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler))
+            analysis
+                .Services.FindLeadingSchedulers()
+                .Union(analysis.Services.Hosts.GetUnavailable(ServiceRecord.Scheduler))
         );
         return
         [
             new(
-                analysis.FindLeadingSchedulers().Any(host => host.Liveness == Liveness.Hung)
+                analysis.Services.FindLeadingSchedulers().Any(host => host.Liveness == Liveness.Hung)
                     ? Messages.SchedulerHung
                     : Messages.SchedulerDown,
                 !steps.IsEmpty
@@ -93,7 +95,7 @@ internal static class RepairCauses
 
     public static IEnumerable<Fault> FindWaitingDrops(ConditionAnalysis analysis) =>
         ProgressFacts
-            .GetDisksInProgress(analysis)
+            .GetDisksInProgress(analysis.Storage)
             .Where(disk => disk.WaitsForActiveVolumes)
             .Take(1)
             .Select(disk => new Fault(
@@ -125,12 +127,15 @@ internal static class RepairCauses
     private static Fault Of(ConditionAnalysis analysis, string idc, Message what, RemediationAction action)
     {
         var snapshot = analysis.Snapshot;
-        var revive = HostCauses.Revive(analysis, analysis.FindFailedBlobnodes().Where(host => host.Idc == idc));
+        var revive = HostCauses.Revive(
+            analysis,
+            analysis.Services.FindFailedBlobnodes().Where(host => host.Idc == idc)
+        );
         // Read-only disks with free chunks, except those being dropped, which clustermgr also lists as read-only.
         ImmutableArray<string> closed =
         [
             .. (snapshot.HostChunks?.Hosts.Values ?? [])
-                .Where(host => host.Idc == idc && !analysis.Hosts.UnusableBlobnodes.Contains(host.Host))
+                .Where(host => host.Idc == idc && !analysis.Services.Hosts.UnusableBlobnodes.Contains(host.Host))
                 .SelectMany(host => host.Listed)
                 .Where(disk =>
                     disk is { IsReadonly: true, Free: > 0 }

@@ -11,13 +11,15 @@ internal static class StorageCauses
             : [];
 
     public static IEnumerable<Fault> FindFullDisks(ConditionAnalysis analysis) =>
-        analysis.Writes is { Obstacle: WriteObstacle.Space } or { Obstacle: WriteObstacle.Hosts, Where.IsEmpty: true }
-            ? [new(analysis.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
+        analysis.Clients.Writes
+            is { Obstacle: WriteObstacle.Space }
+                or { Obstacle: WriteObstacle.Hosts, Where.IsEmpty: true }
+            ? [new(analysis.Clients.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
             : [];
 
     public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis)
     {
-        var (dead, stranded) = (analysis.DeadAccess.ToList(), analysis.StrandedAccess.ToList());
+        var (dead, stranded) = (analysis.Clients.DeadAccess.ToList(), analysis.Clients.StrandedAccess.ToList());
         return dead.Count + stranded.Count == 0 ? [] : [Create(dead, stranded)];
 
         static Fault Create(List<string> dead, List<string> stranded) =>
@@ -45,7 +47,7 @@ internal static class StorageCauses
     {
         var snapshot = analysis.Snapshot;
         var isRecovering =
-            analysis.AreHeartbeatsUnreliable(snapshot.At)
+            analysis.Raft.AreHeartbeatsUnreliable(snapshot.At)
             || snapshot.Canaries.Any(canary => snapshot.At - canary.UnresponsiveAt < ClientsRecoverWithin)
             || snapshot.Hosts.All.Any(host =>
                 host.Probes.Verdict == ProbeOutcome.Answers && snapshot.At - host.Probes.Since < ClientsRecoverWithin
@@ -59,7 +61,7 @@ internal static class StorageCauses
     /// still count as failing until they have succeeded several times.</summary>
     private static ImmutableArray<string> GetFailing(ConditionAnalysis analysis)
     {
-        var isUnexplained = analysis.Writes?.Obstacle == WriteObstacle.Canary;
+        var isUnexplained = analysis.Clients.Writes?.Obstacle == WriteObstacle.Canary;
         return
         [
             .. analysis
@@ -68,7 +70,7 @@ internal static class StorageCauses
                     && canary is not { Put.Last.Error: "", Get.Last.Error: "" }
                 )
                 .Select(canary => canary.Access)
-                .Union(analysis.Requests.Faulty.Select(access => access.Name), StringComparer.Ordinal),
+                .Union(analysis.Clients.Requests.Faulty.Select(access => access.Name), StringComparer.Ordinal),
         ];
     }
 }

@@ -8,44 +8,34 @@ public sealed record MemberFault(DateTimeOffset Began, DateTimeOffset LastSeen);
 /// <param name="Answers">Whether the leader itself responds; null if the exporter does not poll it.</param>
 public sealed record LeaderFacts(string? Member, ulong NodeId, ulong Term, bool? Answers);
 
-/// <summary>The first stage of the analysis: members, leader and quorum. Each later stage derives from the one before,
-/// and computes its values when they are first read. Unknown values are null.</summary>
-public class MemberAnalysis
+/// <summary>The first stage of the analysis: members, leader and quorum. Unknown values are null.</summary>
+/// <param name="Members">The health of each member, in configured order.</param>
+/// <param name="Peers">The leader's peer list, sorted by node id; empty without a leader.</param>
+/// <param name="SafeToRestart">Whether each member is safe to restart, in configured order.</param>
+/// <param name="MemberFault">The current or latest period in which members disrupted heartbeats.</param>
+public sealed record MemberAnalysis(
+    LeaderView View,
+    ImmutableArray<MemberHealth> Members,
+    ImmutableArray<PeerView> Peers,
+    VoterList? VoterList,
+    int? QuorumMargin,
+    ImmutableArray<bool?> SafeToRestart,
+    MemberFault? MemberFault
+)
 {
     /// <summary>A running blobnode, proxy or scheduler sends a heartbeat within this time.</summary>
     internal static readonly TimeSpan HeartbeatsWithin = TimeSpan.FromSeconds(70);
 
-    public required ClusterSnapshot Snapshot { get; init; }
+    public ClusterSnapshot Snapshot => View.Snapshot;
 
-    public ClusterMemory Memory { get; init; } = ClusterMemory.None;
+    public ClusterMemory Memory => View.Memory;
 
-    /// <summary>Whether most clusters of this exporter stopped responding together with this one.</summary>
-    public bool IsExporterPartitioned { get; init; }
+    public MemberRecord? Leader => View.Leader;
 
-    public MemberRecord? Leader
-    {
-        get => field ??= Leadership.FindLeader(Snapshot);
-        init;
-    }
+    public ulong? ReportedLeader => View.ReportedLeader;
 
-    /// <summary>The leader's node id as the responding members report it in the highest term: 0 for no leader, null if
-    /// no member responds. Followers keep reporting a dead leader for 10 to 20 s.</summary>
-    public ulong? ReportedLeader => field ??= Leadership.FindNamedLeaders(Snapshot)?.FirstOrDefault();
-
-    /// <summary>The number of distinct leaders that members report; over 1 is a raft fault. Null in a
-    /// sidecar.</summary>
+    /// <summary>The number of leaders that members report; over 1 is a raft fault. Null in a sidecar.</summary>
     public int? Leaders => Snapshot.Settings.Sidecar ? null : Leadership.FindNamedLeaders(Snapshot)?.Count;
-
-    /// <summary>The health of each member, in configured order.</summary>
-    public ImmutableArray<MemberHealth> Members =>
-        field.IsDefault ? field = [.. Snapshot.Members.Select(member => MemberHealth.Decide(this, member))] : field;
-
-    /// <summary>The leader's peer list, sorted by node id; empty without a leader.</summary>
-    public ImmutableArray<PeerView> Peers
-    {
-        get => field.IsDefault ? field = PeerView.FromLeader(this) : field;
-        init;
-    }
 
     public int? MemberCount => VoterList?.Voters.Length + VoterList?.Learners.Length;
 
@@ -53,49 +43,39 @@ public class MemberAnalysis
 
     public int? Quorum => Voters is { } voters ? Leadership.MajorityOf(voters) : null;
 
-    public int? QuorumMargin
-    {
-        get => field ??= VoterList is { } list ? QuorumRules.GetMargin(this, list) : null;
-        init;
-    }
-
-    /// <summary>Whether each member is safe to restart, in configured order; null if unknown.</summary>
-    public ImmutableArray<bool?> SafeToRestart
-    {
-        get =>
-            field.IsDefault
-                ? field = [.. Snapshot.Members.Select(member => QuorumRules.IsSafeToRestart(this, member))]
-                : field;
-        init;
-    }
-
     public ImmutableArray<string> Partitioned =>
         [.. Members.Where(member => member.Raft == RaftStanding.Partitioned).Select(member => member.Name)];
 
-    /// <summary>The current or latest period in which members disrupted heartbeats; null if there was none.</summary>
-    public MemberFault? MemberFault
-    {
-        get => field ??= FindFault();
-        init;
-    }
-
     public int MembersUp => Snapshot.Members.Count(member => member.Up);
 
-    /// <summary>A sidecar ignores a remembered voter list: a leader that it does not poll may have changed
-    /// it.</summary>
-    private VoterList? VoterList => Snapshot.Settings.Sidecar && Peers.IsEmpty ? null : Snapshot.LastVoters;
+    public static MemberAnalysis Analyze(ClusterSnapshot snapshot, ClusterMemory memory) =>
+        Analyze(new(snapshot, memory, Leadership.FindLeader(snapshot)));
 
-    public MemberHealth GetHealth(MemberRecord member) => Members.First(health => health.Name == member.Name);
+    public static MemberAnalysis Analyze(LeaderView view)
+    {
+        var snapshot = view.Snapshot;
+        var members = ImmutableArray.CreateRange(snapshot.Members, member => MemberHealth.Decide(view, member));
+        var peers = PeerView.FromLeader(view, members);
+
+        // A sidecar ignores a remembered voter list: a leader that it does not poll may have changed it.
+        var voters = snapshot.Settings.Sidecar && peers.IsEmpty ? null : snapshot.LastVoters;
+        return new(
+            view,
+            members,
+            peers,
+            voters,
+            voters is null ? null : QuorumRules.GetMargin(snapshot, members, peers, voters),
+            ImmutableArray.CreateRange(snapshot.Members, member => QuorumRules.IsSafeToRestart(view, peers, member)),
+            FindFault(snapshot, view.Memory, members)
+        );
+    }
+
+    public MemberHealth GetHealth(MemberRecord member) => MemberHealth.Find(Members, member);
 
     /// <summary>Whether heartbeats read at the given time may have expired because of a faulty member.</summary>
     public bool AreHeartbeatsUnreliable(DateTimeOffset readAt) => readAt - MemberFault?.LastSeen < HeartbeatsWithin;
 
-    /// <summary>Whether the member with this node id is down or partitioned. An unmatched id counts as down if a
-    /// configured member has never responded, since it may be that member's id.</summary>
-    public bool IsAway(ulong id) =>
-        Leadership.FindMember(Snapshot, id) is { } polled
-            ? !GetHealth(polled).IsPresent
-            : Snapshot.Members.Any(member => member is { Up: false, Outcome: not null, NodeId: null });
+    public bool IsAway(ulong id) => MemberHealth.IsAway(Snapshot, Members, id);
 
     public (int Up, int All) CountMembers()
     {
@@ -140,21 +120,25 @@ public class MemberAnalysis
             ? DescribeLeader()?.Member
             : null;
 
-    private MemberFault? FindFault()
+    private static MemberFault? FindFault(
+        ClusterSnapshot snapshot,
+        ClusterMemory memory,
+        ImmutableArray<MemberHealth> members
+    )
     {
         var isFaulty =
-            Snapshot.LinearizableReadUp is false
-            || Snapshot.Members.Count(member => member.NeedsStart) * 2 > Members.Length
-            || Members.Any(member => member.MayDisruptHeartbeats);
+            snapshot.LinearizableReadUp is false
+            || snapshot.Members.Count(member => member.NeedsStart) * 2 > members.Length
+            || members.Any(member => member.MayDisruptHeartbeats);
         if (!isFaulty)
         {
-            return Memory.MemberFault;
+            return memory.MemberFault;
         }
 
         var began =
-            Memory.MemberFault is { } last && Snapshot.At - last.LastSeen < HeartbeatsWithin ? last.Began
-            : Memory.WasPolled ? Snapshot.At
+            memory.MemberFault is { } last && snapshot.At - last.LastSeen < HeartbeatsWithin ? last.Began
+            : memory.WasPolled ? snapshot.At
             : DateTimeOffset.MinValue;
-        return new(began, Snapshot.At);
+        return new(began, snapshot.At);
     }
 }

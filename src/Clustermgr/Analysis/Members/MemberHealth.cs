@@ -73,11 +73,21 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
 
     public bool IsPresent => Record.Up && Raft != RaftStanding.Partitioned;
 
-    internal static MemberHealth Decide(MemberAnalysis analysis, MemberRecord member)
+    /// <summary>Whether the member with this node id is down or partitioned. An unmatched id counts as down if a
+    /// configured member has never responded, since it may be that member's id.</summary>
+    internal static bool IsAway(ClusterSnapshot snapshot, ImmutableArray<MemberHealth> members, ulong id) =>
+        Leadership.FindMember(snapshot, id) is { } polled
+            ? !Find(members, polled).IsPresent
+            : snapshot.Members.Any(member => member is { Up: false, Outcome: not null, NodeId: null });
+
+    internal static MemberHealth Find(ImmutableArray<MemberHealth> members, MemberRecord member) =>
+        members.First(health => health.Name == member.Name);
+
+    internal static MemberHealth Decide(LeaderView view, MemberRecord member)
     {
-        var (snapshot, http) = (analysis.Snapshot, DecideHttp(member));
+        var (snapshot, http) = (view.Snapshot, DecideHttp(member));
         var lastSeen = member.LastRespondedAt > member.Since ? member.LastRespondedAt : member.Since;
-        return new(member, http, DecideRaft(analysis, member))
+        return new(member, http, DecideRaft(view, member))
         {
             IsRetired = IsUnlistedAndStopped(snapshot, member),
             MayBlockHeartbeats =
@@ -97,21 +107,21 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
             _ => HttpState.Failing,
         };
 
-    private static RaftStanding DecideRaft(MemberAnalysis analysis, MemberRecord member)
+    private static RaftStanding DecideRaft(LeaderView view, MemberRecord member)
     {
-        var snapshot = analysis.Snapshot;
-        var peers = analysis.Leader is { Up: true, Reading.Raft.Peers: var listed } ? listed : [];
+        var snapshot = view.Snapshot;
+        var peers = view.Leader is { Up: true, Reading.Raft.Peers: var listed } ? listed : [];
         return member switch
         {
             { Up: true } when !peers.IsEmpty && !peers.Any(peer => peer.Id == member.NodeId) => RaftStanding.Removed,
-            { Unresponsiveness: not null } when IsUnreachableForPeers(analysis, member) => RaftStanding.Unheard,
+            { Unresponsiveness: not null } when IsUnreachableForPeers(view, member) => RaftStanding.Unheard,
             // These errors show that the process runs but contain no raft state, so use the leader's peer list.
             { Outcome: Outcome.NoLeader or Outcome.Auth or Outcome.Invalid } => FindRows(snapshot, peers, member)
                 is [_, ..] rows
             && rows.TrueForAll(IsInactive)
                 ? RaftStanding.Partitioned
                 : RaftStanding.Unknown,
-            { Outcome: not Outcome.Refused } when HasLostLeader(analysis, member) => RaftStanding.Partitioned,
+            { Outcome: not Outcome.Refused } when HasLostLeader(view, member) => RaftStanding.Partitioned,
             { Up: true } => member.Reading?.Raft.Leader == 0 ? RaftStanding.Leaderless : RaftStanding.Working,
             { Unresponsiveness: Unresponsiveness.Hangs }
                 when snapshot is { LinearizableReadUp: true, AreAllMembersDown: false } => RaftStanding.Stuck,
@@ -135,15 +145,15 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
             ),
         ];
 
-    private static bool IsUnreachableForPeers(MemberAnalysis analysis, MemberRecord member)
+    private static bool IsUnreachableForPeers(LeaderView view, MemberRecord member)
     {
-        var snapshot = analysis.Snapshot;
-        if (analysis.Leader is not { Up: true, Reading.Raft.Peers: var peers })
+        var snapshot = view.Snapshot;
+        if (view.Leader is not { Up: true, Reading.Raft.Peers: var peers })
         {
             // An unresponsive member that followers report as leader may be healthy: a new leader is slow to respond to
             // polls. Followers stop reporting a dead leader within 20 s.
             var mayLead =
-                analysis.ReportedLeader is { } named and not 0
+                view.ReportedLeader is { } named and not 0
                 && (member.NodeId is { } id ? id == named : Leadership.FindMember(snapshot, named) is null);
             return !mayLead && snapshot.Members.Any(other => other.Up);
         }
@@ -157,10 +167,10 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
             );
     }
 
-    private static bool HasLostLeader(MemberAnalysis analysis, MemberRecord member)
+    private static bool HasLostLeader(LeaderView view, MemberRecord member)
     {
         // Without a responding leader, no member counts as partitioned: an election may be under way.
-        if (member.Reading?.Raft is not { } raft || analysis.Leader is not { Up: true, Reading.Raft.Term: var term })
+        if (member.Reading?.Raft is not { } raft || view.Leader is not { Up: true, Reading.Raft.Term: var term })
         {
             return false;
         }
@@ -168,8 +178,8 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
         // A different term indicates a partition only if the member was polled after the newest term was first seen.
         return raft.Term == term
             ? raft.Leader == 0
-            : !(member.RequestedAt <= analysis.Snapshot.HighestTermSeen?.Since)
-                || analysis.Memory.Partitioned.Contains(member.Name);
+            : !(member.RequestedAt <= view.Snapshot.HighestTermSeen?.Since)
+                || view.Memory.Partitioned.Contains(member.Name);
     }
 
     /// <summary>Whether the member is down and cannot be any peer in the leader's last list. It could be an

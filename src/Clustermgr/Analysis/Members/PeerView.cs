@@ -45,9 +45,9 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
         : isLearner ? "learner"
         : "voter";
 
-    internal static ImmutableArray<PeerView> FromLeader(MemberAnalysis analysis)
+    internal static ImmutableArray<PeerView> FromLeader(LeaderView view, ImmutableArray<MemberHealth> members)
     {
-        if (analysis.Leader is not { Reading.Raft: var raft } leader)
+        if (view.Leader is not { Reading.Raft: var raft } leader)
         {
             return [];
         }
@@ -57,18 +57,18 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
             .. raft.Peers.Select(row =>
             {
                 var isLeader = row.Id == raft.NodeId;
-                var member = Leadership.FindMember(analysis.Snapshot, row.Id);
+                var member = Leadership.FindMember(view.Snapshot, row.Id);
                 return new PeerView(row, isLeader, member)
                 {
                     LagEntries = GetLag(raft.Commit, row),
-                    Active = isLeader ? true : IsActive(row, analysis),
+                    Active = isLeader ? true : IsActive(row, view, members),
                     Follows =
                         member is { Reading.Raft: var own }
-                        && analysis.GetHealth(member).IsPresent
+                        && MemberHealth.Find(members, member).IsPresent
                         && (own.Term < raft.Term || own.Leader == raft.NodeId),
                     IneligibleReason = member is null
                         ? null
-                        : Handicaps.FindIneligibleReason(analysis.Snapshot, leader, member),
+                        : Handicaps.FindIneligibleReason(view.Snapshot, leader, member),
                 };
             }),
         ];
@@ -79,8 +79,9 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
             ? end - Math.Min(end, match)
             : null;
 
-    private static bool? IsActive(PeerReading row, MemberAnalysis analysis) =>
+    private static bool? IsActive(PeerReading row, LeaderView view, ImmutableArray<MemberHealth> members) =>
         row.Active is false
-            ? analysis.Snapshot.Inactive.GetValueOrDefault(row.Id).IsActive ?? (analysis.IsAway(row.Id) ? false : null)
+            ? view.Snapshot.Inactive.GetValueOrDefault(row.Id).IsActive
+                ?? (MemberHealth.IsAway(view.Snapshot, members, row.Id) ? false : null)
             : row.Active;
 }

@@ -8,9 +8,13 @@ public static class QuorumRules
     /// <summary>Counts the voters that respond to /stat themselves and are not partitioned. Null if some voters may not
     /// be polled, or if no member responds.</summary>
     /// <param name="grace">How long a member still counts after it stops responding.</param>
-    public static int? CountAnswering(MemberAnalysis analysis, VoterList list, TimeSpan grace = default)
+    public static int? CountAnswering(
+        ClusterSnapshot snapshot,
+        ImmutableArray<MemberHealth> members,
+        VoterList list,
+        TimeSpan grace = default
+    )
     {
-        var snapshot = analysis.Snapshot;
         if (!snapshot.PolledOnce || snapshot.AreAllMembersDown)
         {
             return null;
@@ -23,7 +27,7 @@ public static class QuorumRules
             : voters.Count(voter =>
                 voter is not null
                 && (voter.Up || snapshot.At - voter.Since < grace)
-                && analysis.GetHealth(voter).Raft != RaftStanding.Partitioned
+                && MemberHealth.Find(members, voter).Raft != RaftStanding.Partitioned
             );
     }
 
@@ -39,11 +43,15 @@ public static class QuorumRules
 
     /// <summary>How many more voters may fail; negative if no quorum is visible. If quorum reads still succeed long
     /// after members stopped responding to the exporter, the leader's count of active voters is used.</summary>
-    public static int? GetMargin(MemberAnalysis analysis, VoterList list)
+    public static int? GetMargin(
+        ClusterSnapshot snapshot,
+        ImmutableArray<MemberHealth> members,
+        ImmutableArray<PeerView> peers,
+        VoterList list
+    )
     {
-        var (snapshot, peers) = (analysis.Snapshot, analysis.Peers);
         var quorum = Leadership.MajorityOf(list.Voters.Length);
-        var answering = CountAnswering(analysis, list);
+        var answering = CountAnswering(snapshot, members, list);
         var isQuorumProven =
             answering < quorum
             && snapshot.LinearizableReadUp is true
@@ -89,9 +97,9 @@ public static class QuorumRules
     /// <summary>Whether a majority of healthy voters remains without this member, and each is fit to become leader.
     /// False while no leader responds. Null if the result depends on a leader that is not polled, or on a voter that
     /// has never responded to the exporter.</summary>
-    public static bool? IsSafeToRestart(MemberAnalysis analysis, MemberRecord member)
+    public static bool? IsSafeToRestart(LeaderView view, ImmutableArray<PeerView> peers, MemberRecord member)
     {
-        var (snapshot, leader, peers) = (analysis.Snapshot, analysis.Leader, analysis.Peers);
+        var (snapshot, _, leader) = view;
         if (!snapshot.PolledOnce || snapshot.AreAllMembersDown)
         {
             return null;

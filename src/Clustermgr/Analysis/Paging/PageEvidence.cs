@@ -24,7 +24,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
     private readonly List<PageKey> _blocked =
     [
         .. analysis
-            .Hosts.Get(Liveness.NotAccepting)
+            .Services.Hosts.Get(Liveness.NotAccepting)
             .Where(host => host.Service == ServiceRecord.Proxy)
             .Select(proxy => PageKey.ForProxies(proxy.Idc)),
     ];

@@ -82,19 +82,19 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         // A partitioned member accepts clients between two refreshes.
         var paused = analysis
             .NoLongerKnown.Select(past => past.Condition)
-            .Where(past => past.Kind == ConditionKind.ClientsCannotWrite && !analysis.Partitioned.IsEmpty);
+            .Where(past => past.Kind == ConditionKind.ClientsCannotWrite && !analysis.Raft.Partitioned.IsEmpty);
         if ((measured ?? inferred.Concat(paused).FirstOrDefault()) is not { } condition)
         {
             return [];
         }
-        var areAll = analysis.Writes?.Answer == ClientCan.No || analysis.Reads?.Answer == ClientCan.No;
+        var areAll = analysis.Clients.Writes?.Answer == ClientCan.No || analysis.Clients.Reads?.Answer == ClientCan.No;
         var incident =
             incidents.FirstOrDefault(incident => incident.IsFelt)
             ?? incidents.FirstOrDefault(incident => incident.IsUrgent && incident.Explains(condition));
         var failure = new PageCandidate(
             new(areAll ? PageKind.AllClientsFail : PageKind.SomeClientsFail, "clients"),
             measured is not null ? PageTrigger.CanaryFails
-                : analysis.Partitioned.IsEmpty ? PageTrigger.ClientsCannotWrite
+                : analysis.Raft.Partitioned.IsEmpty ? PageTrigger.ClientsCannotWrite
                 : PageTrigger.MemberIsolated,
             condition,
             incident
@@ -148,7 +148,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
     /// could. One blobnode cannot, unless its IDC has no spare.</summary>
     private IEnumerable<PageCandidate> FindSecondCauses() =>
-        from incident in _isOutageOpen && analysis.Writes?.Obstacle is not null ? incidents : []
+        from incident in _isOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
         let condition = ConditionKind.ClientsCannotWrite.No
         where !incident.IsFelt && incident.Explains(condition)
         where
@@ -233,7 +233,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         {
             PageKind.QuorumDown or PageKind.MonitoringBlind => [new(kind)],
             PageKind.SomeClientsFail when incident.Subjects.IsEmpty => analysis
-                .DeadAccess.Concat(analysis.StrandedAccess)
+                .Clients.DeadAccess.Concat(analysis.Clients.StrandedAccess)
                 .Select(access => new PageKey(kind, access)),
             PageKind.SomeClientsFail => incident.Subjects.Select(PageKey.ForProxies),
             _ => incident.Subjects.DefaultIfEmpty(incident.Cause).Select(subject => new PageKey(kind, subject)),

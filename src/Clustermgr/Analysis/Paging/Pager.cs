@@ -169,7 +169,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
                     : page.Felt,
             Scope =
                 candidates.Min(candidate => candidate.Scope)
-                ?? (areClientsRecovering || analysis.Writes?.Obstacle is not null ? page.Scope : null),
+                ?? (areClientsRecovering || analysis.Clients.Writes?.Obstacle is not null ? page.Scope : null),
             IsUnknown = false,
             ClearSince = null,
         };

@@ -6,8 +6,8 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 {
     public bool MayHostsFailClients =>
         analysis.Holds(ConditionKind.RiskHigh)
-        || analysis.FailingShards.Length
-            + analysis.Hosts.Unhealthy.Count(host =>
+        || analysis.Storage.FailingShards.Length
+            + analysis.Services.Hosts.Unhealthy.Count(host =>
                 host.IsBlobnode && (host.Liveness.IsUnavailable || host.Liveness == Liveness.NotAccepting)
             )
             > 1;
@@ -30,7 +30,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
             {
                 Key = new(PageKind.DiskHung),
             },
-            [.. analysis.Health.Get(DiskHealth.Hung), .. analysis.Health.Get(DiskHealth.Suspect)]
+            [.. analysis.Storage.Health.Get(DiskHealth.Hung), .. analysis.Storage.Health.Get(DiskHealth.Suspect)]
         );
 
     public IEnumerable<PageCandidate> SplitByHost(PageCandidate candidate)
@@ -39,7 +39,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         var failed = incident.Hosts.Where(host => idc.Length == 0 || host.Idc == idc).ToList();
         var urls = failed.Select(host => host.Url).ToHashSet();
         var working = analysis
-            .Hosts.Get(ServiceRecord.Blobnode)
+            .Services.Hosts.Get(ServiceRecord.Blobnode)
             .Where(host => host.Liveness != Liveness.Retired && !urls.Contains(host.Url))
             .SelectMany(GetPlaces)
             .ToHashSet();
@@ -103,7 +103,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
             ConditionKind.DiskRepairing.No,
             incidents.FirstOrDefault(incident => incident.Explains(ConditionKind.DiskBroken.No))
         );
-        var failed = DiskHealthConditions.FindUnprovenFailures(analysis);
+        var failed = DiskHealthConditions.FindUnprovenFailures(analysis.Storage);
 
         // An earlier process has paged for these, and may have seen their repair make progress.
         var old = failed.FindAll(disk =>
@@ -123,7 +123,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 new(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),
                 $"Shardnode disk {disk.Id} has failed: {disk.Path} on {disk.Host}."
             ),
-            .. from row in DiskFacts.GetBroken(analysis)
+            .. from row in DiskFacts.GetBroken(analysis.Storage)
             where
                 row.Type == ServiceRecord.Blobnode
                     ? Snapshot.LinearizableReadUp is true
@@ -200,10 +200,10 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 
         bool IsSurge(Subject subject) =>
             DiskFacts
-                .Idcs(analysis.Figures)
+                .Idcs(analysis.Storage.Figures)
                 .Any(row =>
                     (row.Type, row.Idc.Idc) == (subject.Task, subject.Idc)
-                    && 100.0 * analysis.CountExpired(row.Type, row.Idc)
+                    && 100.0 * analysis.Storage.CountExpired(row.Type, row.Idc)
                         >= (double)Snapshot.Settings.Paging.ExpiredPercent
                             * (row.Idc.Total - (row.Idc.Repaired ?? 0) - (row.Idc.Dropped ?? 0))
                 );
@@ -215,9 +215,9 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 
         // A repair that moves units has a target, whatever the count of hosts suggests.
         var isMoving = ProgressFacts
-            .GetDisksInProgress(analysis)
+            .GetDisksInProgress(analysis.Storage)
             .Any(disk =>
-                disk is { Task: TaskReading.DiskRepair, Done: > 0 } && !ProgressFacts.IsStalled(analysis, disk)
+                disk is { Task: TaskReading.DiskRepair, Done: > 0 } && !ProgressFacts.IsStalled(analysis.Storage, disk)
             );
         return
         [

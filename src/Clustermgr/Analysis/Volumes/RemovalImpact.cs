@@ -41,7 +41,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     public ImmutableArray<DamagedVolume> Worst { get; private set; } = [];
 
     public ImmutableArray<CoLocated> CoLocated =>
-        field.IsDefault ? field = [.. SharedMachines.Find(analysis, _hosts)] : field;
+        field.IsDefault ? field = [.. SharedMachines.Find(analysis.Storage.Services, _hosts)] : field;
 
     /// <summary>Removed hosts and disks that hold no unit of any volume.</summary>
     public IEnumerable<string> Unmatched =>
@@ -81,14 +81,14 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     public IReadOnlyList<(string Idc, int Hosts)> FindShortIdcs()
     {
         var snapshot = analysis.Snapshot;
-        if (!DiskFacts.GetSpareHosts(analysis).Any())
+        if (!DiskFacts.GetSpareHosts(analysis.Storage).Any())
         {
             return [];
         }
         var removed = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
         var needed = snapshot.WidestCodeMode!.HostsPerIdc;
         return snapshot
-            .HostChunks.GetReserves(analysis.Hosts.UnusableBlobnodes.Union(removed))
+            .HostChunks.GetReserves(analysis.Storage.Services.Hosts.UnusableBlobnodes.Union(removed))
             .Where(idc => idc.Hosts < needed)
             .Select(idc => (idc.Idc, idc.Hosts))
             .ToList();

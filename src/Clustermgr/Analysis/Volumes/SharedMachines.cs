@@ -16,14 +16,14 @@ internal static class SharedMachines
             .Where(host => !removed.Contains(host.Name) && host.Liveness != Liveness.Retired);
         var machines = removed.Select(GetMachine).Except(kept.Select(host => GetMachine(host.Name))).ToHashSet();
 
-        var members = analysis.Members.RemoveAll(member => !IsRemoved(member.Record.Address));
-        var voters = analysis.Peers.Where(peer => peer is { IsVoter: true, IsHealthy: not false });
+        var members = analysis.Raft.Members.RemoveAll(member => !IsRemoved(member.Record.Address));
+        var voters = analysis.Raft.Peers.Where(peer => peer is { IsVoter: true, IsHealthy: not false });
         var left = voters.Count(peer =>
             !IsRemoved(peer.Row.Host) && !members.Any(member => member.Record == peer.Member)
         );
         foreach (var member in members)
         {
-            yield return new($"member {member.Name}", left < analysis.Quorum ? "the quorum would be lost" : null);
+            yield return new($"member {member.Name}", left < analysis.Raft.Quorum ? "the quorum would be lost" : null);
         }
 
         foreach (var host in analysis.Hosts.All.Where(host => !host.IsBlobnode && IsRemoved(host.Name)))

@@ -1,9 +1,13 @@
 namespace Clustermgr.Analysis.Volumes;
 
 /// <summary>The fourth stage of the analysis: what the state of the disks means for the volumes.</summary>
-public class VolumeAnalysis : DiskAnalysis
+public sealed class VolumeAnalysis(DiskAnalysis storage)
 {
-    public VolumeRisk Risk => field ??= VolumeRisk.Find(this);
+    public DiskAnalysis Storage { get; } = storage;
+
+    public VolumeRisk Risk { get; } = VolumeRisk.Find(storage);
+
+    public ClusterSnapshot Snapshot => Storage.Snapshot;
 
     public Message? RiskText => Risk.Describe(Snapshot.Disks.Disks.Any(disk => disk.State == DiskState.Repairing));
 
@@ -17,10 +21,10 @@ public class VolumeAnalysis : DiskAnalysis
         var (lost, unwritable, explained) = (default(UnitSet), default(UnitSet), 0);
         foreach (var (position, unit) in volume.Units.Index())
         {
-            var state = DiskMap.GetState(unit.DiskId, unit.Host);
+            var state = Storage.DiskMap.GetState(unit.DiskId, unit.Host);
             explained += state == UnitState.Writable ? 0 : 1;
             state = isRemoved?.Invoke(unit) is true ? UnitState.Lost : state;
-            lost = state >= lostFrom || DiskMap.IsLost(unit.DiskId, volume.Id) ? lost.Add(position) : lost;
+            lost = state >= lostFrom || Storage.DiskMap.IsLost(unit.DiskId, volume.Id) ? lost.Add(position) : lost;
             unwritable = state == UnitState.Writable ? unwritable : unwritable.Add(position);
         }
 

@@ -47,12 +47,12 @@ public sealed record VolumeRisk(
             counted.UnlistedIdcs.IsEmpty || others <= 0
                 ? counted.Counts
                 : counted.Counts.Add(new(CodeMode.Unread, 0, 0, 0), others);
-        var deadIdcs = analysis.FindDeadIdcs().Count(counted.UnlistedIdcs.Contains);
+        var deadIdcs = analysis.Services.FindDeadIdcs().Count(counted.UnlistedIdcs.Contains);
         var losses = counts.Select(count => FindLoss(snapshot, count.Key, count.Value, deadIdcs)).ToList();
         // Do not report data loss while a host that fails probes still has a live heartbeat in clustermgr.
         if (
             analysis
-                .Hosts.GetUnavailable(ServiceRecord.Blobnode)
+                .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
                 .Any(host => host is { ExpiredSince: null, Liveness: not Liveness.HostDown })
         )
         {

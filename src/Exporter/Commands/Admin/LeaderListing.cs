@@ -31,7 +31,7 @@ internal static class LeaderListing
             new LeaderShowDocument(
                 CommandJson.AdminVersion,
                 analysis.Snapshot.Cluster,
-                analysis.Leader is { Up: true, Reading.Raft: var raft } leader
+                analysis.Raft.Leader is { Up: true, Reading.Raft: var raft } leader
                     ? new LeadingMember(
                         JsonText.FormatId(raft.NodeId),
                         leader.Name,
@@ -45,14 +45,14 @@ internal static class LeaderListing
         );
 
     private static ulong? Transferee(ClusterAnalysis analysis) =>
-        analysis.Leader?.Reading?.Raft.Transferee is { } id and not 0 ? id : null;
+        analysis.Raft.Leader?.Reading?.Raft.Transferee is { } id and not 0 ? id : null;
 
     private static IEnumerable<MemberRecord> Followers(ClusterAnalysis analysis) =>
         analysis.Snapshot.Members.Where(member =>
-            !ReferenceEquals(member, analysis.Leader)
+            !ReferenceEquals(member, analysis.Raft.Leader)
             && Leadership.NamesCurrentLeader(analysis.Snapshot, member)
             // A removed member still reports its last leader, so require that the leader lists the member.
-            && (analysis.Peers.IsEmpty || analysis.Peers.Any(peer => peer.Row.Id == member.NodeId))
+            && (analysis.Raft.Peers.IsEmpty || analysis.Raft.Peers.Any(peer => peer.Row.Id == member.NodeId))
         );
 
     private static string JoinOrNone(IEnumerable<string> names) =>

@@ -67,16 +67,19 @@ internal static class LeaderVerb
     /// confirm this, which a new leader may delay for some seconds.</summary>
     private static Observation Leads(ClusterAnalysis now, ulong id)
     {
-        if (now.ReportedLeader == id && (Leadership.FindMember(now.Snapshot, id) is null || now.Leader?.NodeId == id))
+        if (
+            now.Raft.ReportedLeader == id
+            && (Leadership.FindMember(now.Snapshot, id) is null || now.Raft.Leader?.NodeId == id)
+        )
         {
             return new Observation(
                 true,
-                now.Leader is null
+                now.Raft.Leader is null
                     ? $"{PeerLookup.Describe(now, id)} leads in term {Leadership.HighestTerm(now.Snapshot)}"
                     : PeerLookup.Summarize(now)
             );
         }
-        var transfer = now.Leader?.Reading?.Raft.Transferee switch
+        var transfer = now.Raft.Leader?.Reading?.Raft.Transferee switch
         {
             null => "",
             0 => "; no transfer is under way",

@@ -9,7 +9,7 @@ internal static class MemberListing
             .Add($"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}")
             .AddTable([
                 ["NODE", "RAFT HOST", "MEMBER", "ROLE", "STATE", "LAG", "HEARD", "ANSWERS"],
-                .. analysis.Peers.Select(peer => Row(CreateListedMember(peer), peer.IsLeader)),
+                .. analysis.Raft.Peers.Select(peer => Row(CreateListedMember(peer), peer.IsLeader)),
             ])
             .Add(
                 FindUnlistedMembers(analysis)
@@ -24,9 +24,9 @@ internal static class MemberListing
             new MemberListDocument(
                 CommandJson.AdminVersion,
                 analysis.Snapshot.Cluster,
-                analysis.Voters,
-                analysis.Quorum,
-                [.. analysis.Peers.Select(CreateListedMember)],
+                analysis.Raft.Voters,
+                analysis.Raft.Quorum,
+                [.. analysis.Raft.Peers.Select(CreateListedMember)],
                 [.. FindUnlistedMembers(analysis).Select(member => member.Name)]
             )
         );

@@ -72,7 +72,7 @@ internal sealed record DiskReport(
             units,
             progress is null || listed.State is DiskState.Repaired or DiskState.Dropped
                 ? ""
-                : $"{ProgressFacts.DescribeOutlook(analysis, progress)}",
+                : $"{ProgressFacts.DescribeOutlook(analysis.Storage, progress)}",
             mayBePulled,
             reason
         );

@@ -93,7 +93,9 @@ internal static class DiskVerb
             await MeasureAsync(session, view, states ?? [], ct);
         }
         return inventory.WithHealth(
-            exporter?.Disks is { } known ? disk => known.GetValueOrDefault($"{disk.Id}") : view.Analysis.Health.Measure
+            exporter?.Disks is { } known
+                ? disk => known.GetValueOrDefault($"{disk.Id}")
+                : view.Analysis.Storage.Health.Measure
         );
     }
 

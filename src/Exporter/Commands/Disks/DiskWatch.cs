@@ -77,11 +77,11 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubj
             return $"{others}disk {_disk}: {record.State.Name}; its units are not counted yet";
         }
 
-        var end = ProgressFacts.EstimateRemaining(analysis, progress) is { TotalDays: < 1 } left
+        var end = ProgressFacts.EstimateRemaining(analysis.Storage, progress) is { TotalDays: < 1 } left
             ? string.Create(CultureInfo.InvariantCulture, $", done at {analysis.Snapshot.WallClockAt + left:HH:mm} UTC")
             : "";
         var which = subject.Disk is null ? $"{others}disk {_disk}: " : "";
-        return $"{which}{Describe(progress)}; {ProgressFacts.DescribeOutlook(analysis, progress)}{end}";
+        return $"{which}{Describe(progress)}; {ProgressFacts.DescribeOutlook(analysis.Storage, progress)}{end}";
     }
 
     private static string Describe(DiskProgress progress)

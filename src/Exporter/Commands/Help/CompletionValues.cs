@@ -66,7 +66,7 @@ internal static partial class CompletionValues
         }
         using var view = new ClusterView(cluster, config, session);
         var analysis = await view.RefreshAsync(ct);
-        return analysis.Peers.Select(peer => $"{peer.Row.Id}");
+        return analysis.Raft.Peers.Select(peer => $"{peer.Row.Id}");
     }
 
     [GeneratedRegex(@"^[A-Za-z0-9._@%+][A-Za-z0-9._:/@%+-]*\z")]

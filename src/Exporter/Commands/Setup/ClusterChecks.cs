@@ -63,7 +63,10 @@ internal static class ClusterChecks
     private static Check CheckBlobnodes(ClusterAnalysis analysis)
     {
         const string Link = "blobnodes";
-        var all = analysis.Hosts.Get(ServiceRecord.Blobnode).Where(host => host.Liveness != Liveness.Retired).ToList();
+        var all = analysis
+            .Services.Hosts.Get(ServiceRecord.Blobnode)
+            .Where(host => host.Liveness != Liveness.Retired)
+            .ToList();
         var failed = all.Where(host => host.Probes.Last is not (null or ProbeOutcome.Answers))
             .Select(host => host.Name)
             .ToList();
@@ -87,7 +90,7 @@ internal static class ClusterChecks
     private static Check CheckAccess(ClusterAnalysis analysis)
     {
         const string Link = "access";
-        var requests = analysis.Requests;
+        var requests = analysis.Clients.Requests;
         var all = analysis.Snapshot.Access.All;
         if (all.IsEmpty)
         {

@@ -83,7 +83,7 @@ internal static class InitCommand
                     }
                     var snapshot = report.Analysis.Snapshot;
                     if (
-                        report.Analysis.Leader is null
+                        report.Analysis.Raft.Leader is null
                         || snapshot.Settings.Sidecar
                         || !UnlistedMembers.Find(snapshot).IsEmpty
                         || snapshot.Members.Any(member => member.Outcome == Outcome.OtherCluster)

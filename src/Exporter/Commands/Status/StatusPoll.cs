@@ -89,8 +89,8 @@ internal sealed class StatusPoll(
             var round = 1;
             round < MaxPolls
                 && (
-                    !collector.State.Analysis.CanDecide
-                    || Handicaps.IsAnyInTransition(collector.State.Analysis)
+                    !collector.State.Analysis.Diagnosis.CanDecide
+                    || Handicaps.IsAnyInTransition(collector.State.Analysis.Raft)
                     || (round == 1 && ForeignMembers.DescribeDoubt(collector.State.Snapshot) is not null)
                 );
             round++
@@ -111,11 +111,13 @@ internal sealed class StatusPoll(
             await RunGuardedAsync(collector.LostUnits.CollectAsync, ct, ct);
         }
         collector.State.Apply(SnapshotUpdates.EndOneOffCheck);
-        var analysis = new ClusterAnalysis
-        {
-            Snapshot = collector.State.Snapshot,
-            Memory = collector.State.Analysis.Memory with { Paging = PageList.None },
-        };
+        var analysis = new ClusterAnalysis(
+            collector.State.Snapshot,
+            collector.State.Analysis.Memory with
+            {
+                Paging = PageList.None,
+            }
+        );
         string?[] doubts =
         [
             ForeignMembers.DescribeDoubt(analysis.Snapshot),
@@ -147,11 +149,13 @@ internal sealed class StatusPoll(
         var scan = new StatusScan(collector, SimulatedRemoval, Progress) { ScansAll = Volumes };
         await RunGuardedAsync(scan.RunAsync, ct, ct);
         // A long scan would make all other data stale, so analyze the snapshot from before the scan.
-        var analysis = new ClusterAnalysis
-        {
-            Snapshot = report.Analysis.Snapshot with { VolumeScan = scan.Scan },
-            Memory = report.Analysis.Memory,
-        };
+        var analysis = new ClusterAnalysis(
+            report.Analysis.Snapshot with
+            {
+                VolumeScan = scan.Scan,
+            },
+            report.Analysis.Memory
+        );
         return report with
         {
             Page = new(analysis),

@@ -37,7 +37,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         var before = collector.State.Analysis;
         var (impact, leaving) = CreateImpact(before);
         var lacking = removal.IsEmpty ? [] : impact.FindShortIdcs();
-        if (!ScansAll && lacking.Count == 0 && AffectedVolumes.Choose(before, leaving) is { } affected)
+        if (!ScansAll && lacking.Count == 0 && AffectedVolumes.Choose(before.Storage, leaving) is { } affected)
         {
             if (!await affected.ReadAsync(collector, impact.Add, ct))
             {
@@ -117,7 +117,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         ];
         var names = removedHosts.Select(RemovalImpact.NormalizeHost).ToHashSet(StringComparer.OrdinalIgnoreCase);
         return (
-            new(analysis, removedHosts, removal.Disks),
+            new(analysis.Volumes, removedHosts, removal.Disks),
             [
                 .. removal.Disks,
                 .. disks.Where(disk => names.Contains(RemovalImpact.NormalizeHost(disk.Host))).Select(disk => disk.Id),
@@ -169,7 +169,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
                         _seen += batch.Volumes.Length;
                         if (sofar.Batches % BatchesPerLine == 0)
                         {
-                            var total = collector.State.Analysis.Leader?.Reading?.Volumes?.Total;
+                            var total = collector.State.Analysis.Raft.Leader?.Reading?.Volumes?.Total;
                             progress?.Invoke($"{collector.State.Snapshot.Cluster}: {DescribeProgress(_seen, total)}");
                         }
                     },

@@ -14,7 +14,7 @@ internal static class AccessFamilies
                 + "fault, such as a canceled download. Absent while no access service is measured.",
             (lines, analysis) =>
             {
-                if (analysis.Requests.Measured.IsEmpty)
+                if (analysis.Clients.Requests.Measured.IsEmpty)
                 {
                     return;
                 }
@@ -33,7 +33,9 @@ internal static class AccessFamilies
             "state is failing, down, unmeasured, load_balancer, shared or other_cluster. Absent if there is none.",
             analysis =>
                 analysis
-                    .Snapshot.Access.All.Select(access => (access.Name, State: analysis.Requests.GetState(access)))
+                    .Snapshot.Access.All.Select(access =>
+                        (access.Name, State: analysis.Clients.Requests.GetState(access))
+                    )
                     .Where(access => access.State != AccessState.Healthy)
                     .OrderBy(access => access.State)
                     .Take(Thresholds.MaxServiceRows),

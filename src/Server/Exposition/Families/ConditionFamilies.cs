@@ -16,7 +16,7 @@ internal static class ConditionFamilies
                 + "know better, the least value is the best view; other conditions are absent while they do not hold. "
                 + "All are absent before every member was polled.",
             analysis =>
-                analysis.Conditions.Where(condition =>
+                analysis.Diagnosis.Conditions.Where(condition =>
                     condition.State != ConditionState.No
                     || condition.Subject != Subject.Cluster
                     || condition.Kind.IsAlwaysExported
@@ -36,7 +36,7 @@ internal static class ConditionFamilies
             (lines, scraped) =>
             {
                 var analysis = scraped.Whole;
-                foreach (var condition in analysis.Holding.Where(condition => !condition.Sentences.IsEmpty))
+                foreach (var condition in analysis.Diagnosis.Holding.Where(condition => !condition.Sentences.IsEmpty))
                 {
                     lines.Add(
                         true,
@@ -44,7 +44,9 @@ internal static class ConditionFamilies
                     );
                 }
                 foreach (
-                    var (condition, _, at) in analysis.NoLongerKnown.Where(past => !past.Condition.Sentences.IsEmpty)
+                    var (condition, _, at) in analysis.Diagnosis.NoLongerKnown.Where(past =>
+                        !past.Condition.Sentences.IsEmpty
+                    )
                 )
                 {
                     var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
@@ -66,14 +68,16 @@ internal static class ConditionFamilies
             {
                 var analysis = scraped.Whole;
                 foreach (
-                    var condition in analysis.Holding.DistinctBy(condition =>
+                    var condition in analysis.Diagnosis.Holding.DistinctBy(condition =>
                         (condition.Kind.Name, condition.Subject.Idc)
                     )
                 )
                 {
                     var verbs = analysis
                         .FindIncident(condition)
-                        ?.Remediation.Select(step => CommandText.GetVerb(step, analysis, condition.Subject.Idc));
+                        ?.Remediation.Select(step =>
+                            CommandText.GetVerb(step, analysis.Services, condition.Subject.Idc)
+                        );
                     if (verbs?.OfType<string>().FirstOrDefault() is { } verb)
                     {
                         lines.Add(true, condition.Kind.Name, condition.Subject.Idc, verb);
@@ -95,7 +99,9 @@ internal static class ConditionFamilies
             "2 if it belongs to none. Absent unless the condition holds, or has been unknown since it held.",
             analysis =>
                 analysis
-                    .Whole.Holding.Concat(analysis.Whole.NoLongerKnown.Select(past => past.Condition))
+                    .Whole.Diagnosis.Holding.Concat(
+                        analysis.Whole.Diagnosis.NoLongerKnown.Select(past => past.Condition)
+                    )
                     .Where(condition => !condition.Sentences.IsEmpty)
                     .GroupBy(
                         condition => condition.Kind,

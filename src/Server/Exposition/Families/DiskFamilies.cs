@@ -69,17 +69,17 @@ internal static class DiskFamilies
             "/stat and /metrics of each blobnode. Failed disks are in clustermgr_disks. Absent before the first listing of all disks; hung, corrupt and slow also while they are 0.",
             analysis =>
                 analysis
-                    .Health.Unhealthy.Select(disk => disk.Health)
+                    .Storage.Health.Unhealthy.Select(disk => disk.Health)
                     .Union([DiskHealth.Ok, DiskHealth.Unmeasured])
                     .Except([DiskHealth.Failed]),
-            (lines, analysis, health) => lines.Add(analysis.Health.Count(health), LabelNames.ToLabel(health))
+            (lines, analysis, health) => lines.Add(analysis.Storage.Health.Count(health), LabelNames.ToLabel(health))
         ),
         Each(
             "clustermgr_disk_health_info",
             "disk_id host path idc state",
             "Each disk that is failed, hung, corrupt or slow while clustermgr lists it as normal, at most 500 per cluster.",
             "/stat and /metrics of each blobnode. Absent if there is none.",
-            analysis => analysis.Health.Unhealthy.Take(Thresholds.MaxDiskRows),
+            analysis => analysis.Storage.Health.Unhealthy.Take(Thresholds.MaxDiskRows),
             (lines, unhealthy) =>
             {
                 var (disk, health) = unhealthy;
@@ -101,7 +101,7 @@ internal static class DiskFamilies
             "Hosts that can take any unit of a disk that is broken or repairing.",
             "Live blobnodes of its IDC with a free chunk, without its own host and as many as its volumes use already. At "
                 + "0 nothing may be repairable, however many chunks are free. Absent where clustermgr_hosts_spare is.",
-            analysis => DiskFacts.GetRepairTargets(analysis),
+            analysis => DiskFacts.GetRepairTargets(analysis.Storage),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),
         Each(
@@ -109,7 +109,7 @@ internal static class DiskFamilies
             "disk_id volume stage target_disk target_host",
             "The first jobs of a disk whose repair or drop is stalled, at most 5: the volume and the target.",
             "/kv/list. target_disk is 0 until clustermgr has chosen one. Absent while units move.",
-            ProgressFacts.GetDisksInProgress,
+            analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, disk) =>
             {
                 foreach (var job in disk.Jobs)

@@ -50,7 +50,7 @@ internal static class PageFamilies
                                 ? Incident.Shorten($"This cannot be confirmed at the moment. {page.Advice}")
                                 : page.Advice,
                             page
-                                .Remediation.Select(step => CommandText.GetVerb(step, analysis))
+                                .Remediation.Select(step => CommandText.GetVerb(step, analysis.Services))
                                 .OfType<string>()
                                 .FirstOrDefault("status"),
                         ]

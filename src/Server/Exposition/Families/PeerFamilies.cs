@@ -98,7 +98,7 @@ internal static class PeerFamilies
             "peer host",
             help,
             $"{notes} {absent}",
-            analysis => analysis.Peers,
+            analysis => analysis.Raft.Peers,
             (lines, peer) => lines.Add(value(peer), $"{peer.Row.Id}", peer.Row.Host)
         );
 
@@ -110,5 +110,5 @@ internal static class PeerFamilies
     ) => PerPeer(name, help, notes, peer => peer.IsLeader ? default : value(peer.Row), NoLeaderNorOwnRow);
 
     private static IEnumerable<PeerReading> GetFollowers(ClusterAnalysis analysis) =>
-        analysis.Peers.Where(peer => !peer.IsLeader).Select(peer => peer.Row);
+        analysis.Raft.Peers.Where(peer => !peer.IsLeader).Select(peer => peer.Row);
 }

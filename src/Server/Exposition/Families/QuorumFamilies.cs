@@ -23,27 +23,27 @@ internal static class QuorumFamilies
             "clustermgr_cluster_members",
             "Members in the leader's list, learners included.",
             Absent,
-            analysis => analysis.MemberCount
+            analysis => analysis.Raft.MemberCount
         ),
         PerCluster(
             "clustermgr_cluster_voters",
             "Members in the leader's list that vote.",
             Absent,
-            analysis => analysis.Voters
+            analysis => analysis.Raft.Voters
         ),
-        PerCluster("clustermgr_cluster_quorum", "Majority of the voters.", Absent, analysis => analysis.Quorum),
+        PerCluster("clustermgr_cluster_quorum", "Majority of the voters.", Absent, analysis => analysis.Raft.Quorum),
         PerCluster(
             "clustermgr_cluster_quorum_margin",
             "Fault tolerance: voters that answer and are not partitioned, minus the majority.",
             $"Negative: no quorum. {AbsentWithoutMembers}",
-            analysis => analysis.QuorumMargin
+            analysis => analysis.Raft.QuorumMargin
         ),
         PerCluster(
             "clustermgr_cluster_leaders",
             "Distinct leaders that members name in the highest term.",
             "0: none. 2 or more: raft is broken. Absent if the exporter polls only one member, and while no member "
                 + "answers.",
-            analysis => analysis.Leaders
+            analysis => analysis.Raft.Leaders
         ),
         Lines(
             "clustermgr_leader_unlisted_info",
@@ -53,7 +53,7 @@ internal static class QuorumFamilies
                 + "member has never answered.",
             (lines, analysis) =>
             {
-                if (analysis.FindUnlistedLeader() is { } leader)
+                if (analysis.Raft.FindUnlistedLeader() is { } leader)
                 {
                     lines.Add(true, leader);
                 }
@@ -66,7 +66,7 @@ internal static class QuorumFamilies
             "0 if not: clustermgr_client_write_obstacle_info says why. The access service asks a random member every "
                 + "3 s, and writes only if read_only is false and writable_space is above 0. Absent while the member "
                 + "does not answer or reports no disk.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.WritesByMember),
+            analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) => lines.Add(memberWrites.Second?.CanWrite, memberWrites.First.Name)
         ),
         PerCluster(
@@ -77,7 +77,7 @@ internal static class QuorumFamilies
             analysis =>
                 analysis.Snapshot.Settings.Sidecar
                     ? default
-                    : analysis.Writes?.Answer switch
+                    : analysis.Clients.Writes?.Answer switch
                     {
                         null => default(double?),
                         ClientCan.Yes => 1,
@@ -95,7 +95,7 @@ internal static class QuorumFamilies
                 + "are full), read_only_disks (all are), volumes (none can be allocated, and disks have expired), "
                 + "no_volume (there is none, or all are locked), or read_only. idc says where hosts or disks are "
                 + "missing, a line for each. Absent while clients can write.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.WritesByMember),
+            analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) =>
             {
                 if (memberWrites.Second is { CanWrite: false, Obstacle: { } obstacle, Idcs: var idcs })
@@ -114,7 +114,7 @@ internal static class QuorumFamilies
             "0 if not, or if no leader answers that could confirm it. Absent until a leader has listed the voters, "
                 + "while it depends on a voter that never answered, and on a follower's sidecar that has not found "
                 + "its peers.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.SafeToRestart),
+            analysis => analysis.Snapshot.Members.Zip(analysis.Raft.SafeToRestart),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),
     ];

@@ -48,7 +48,7 @@ internal static class SchedulerFamilies
             "disk_id task state",
             "Jobs of one disk that is broken, repairing or dropping: state is total or done.",
             $"{DiskSource} The total is the number of jobs when this exporter first read them.",
-            ProgressFacts.GetDisksInProgress,
+            analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, disk) =>
             {
                 lines.Add(disk.Total, $"{disk.Disk}", disk.Task, "total");
@@ -60,7 +60,7 @@ internal static class SchedulerFamilies
             "disk_id task",
             "Unix time at which this exporter last saw progress of the disk, or first saw the disk.",
             DiskSource,
-            ProgressFacts.GetDisksInProgress,
+            analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, analysis, disk) =>
                 lines.Add(SampleValue.Time(analysis.Snapshot.ToWallClock(disk.AdvancedAt)), $"{disk.Disk}", disk.Task)
         ),
@@ -94,7 +94,7 @@ internal static class SchedulerFamilies
     {
         foreach (var task in (string[])[TaskReading.DiskRepair, TaskReading.DiskDrop, TaskReading.ShardDiskRepair])
         {
-            var (total, done) = ProgressFacts.GetJobs(analysis, task);
+            var (total, done) = ProgressFacts.GetJobs(analysis.Storage, task);
             lines.Add(total, task, "total");
             lines.Add(done, task, "done");
         }

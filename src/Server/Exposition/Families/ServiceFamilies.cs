@@ -35,7 +35,7 @@ internal static class ServiceFamilies
             "state: healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, unverified, "
                 + "unknown, retired, starting or foreign; see alerting-reference.md. "
                 + "Absent while 0, except for healthy.",
-            analysis => analysis.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
+            analysis => analysis.Services.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
             (lines, hosts) =>
             {
                 var (service, idc) = hosts.Key;
@@ -62,7 +62,7 @@ internal static class ServiceFamilies
             "Absent for the states healthy, unknown and retired.",
             analysis =>
                 analysis
-                    .Hosts.Unhealthy.Where(host => host.Liveness is not (Liveness.Unknown or Liveness.Retired))
+                    .Services.Hosts.Unhealthy.Where(host => host.Liveness is not (Liveness.Unknown or Liveness.Retired))
                     .GroupBy(host => host.Service)
                     .SelectMany(hosts => hosts.Take(Thresholds.MaxServiceRows)),
             (lines, host) => lines.Add(true, host.Service, host.Idc, host.Url, LabelNames.ToLabel(host.Liveness))

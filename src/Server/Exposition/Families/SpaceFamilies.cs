@@ -18,7 +18,10 @@ internal static class SpaceFamilies
                 + $"are unknown. {Absent}",
             GetNodeTypes,
             (lines, analysis, node) =>
-                lines.Add(node.Type == "blobnode" ? DiskFacts.GetCapacity(analysis) : node.Space.Total, node.Type)
+                lines.Add(
+                    node.Type == "blobnode" ? DiskFacts.GetCapacity(analysis.Storage) : node.Space.Total,
+                    node.Type
+                )
         ),
         Space("clustermgr_space_free_bytes", "Free space.", "free_space.", space => space.Free),
         Space("clustermgr_space_used_bytes", "Used space.", "used_space.", space => space.Used),
@@ -57,7 +60,7 @@ internal static class SpaceFamilies
                 lines.Add(idc.Available, type, idc.Idc, "available");
                 lines.Add(idc.Readonly, type, idc.Idc, "readonly");
                 lines.Add(idc.Expired, type, idc.Idc, "expired");
-                lines.Add(analysis.CountExpired(type, idc), type, idc.Idc, "silent");
+                lines.Add(analysis.Storage.CountExpired(type, idc), type, idc.Idc, "silent");
                 lines.Add(idc.Broken, type, idc.Idc, "broken");
                 lines.Add(idc.Repairing, type, idc.Idc, "repairing");
                 lines.Add(idc.Repaired, type, idc.Idc, "repaired");
@@ -138,7 +141,7 @@ internal static class SpaceFamilies
     // CubeFS master always sends shardnode statistics. Skip them if empty, or the cluster would appear to be full.
     private static IEnumerable<(string Type, SpaceReading Space)> GetNodeTypes(ClusterAnalysis analysis) =>
         DiskFacts
-            .NodeTypes(analysis.LeaderStat)
+            .NodeTypes(analysis.Storage.LeaderStat)
             .Where(node =>
                 node.Type == "blobnode"
                 || node.Space is { Nodes: > 0 } or { Disks: > 0 } or { Total: > 0 } or { Idcs.IsEmpty: false }

@@ -44,5 +44,5 @@ internal static class VolumeFamilies
         ),
     ];
 
-    private static VolumeReading? GetVolumes(ClusterAnalysis analysis) => analysis.Leader?.Reading?.Volumes;
+    private static VolumeReading? GetVolumes(ClusterAnalysis analysis) => analysis.Raft.Leader?.Reading?.Volumes;
 }

@@ -38,7 +38,9 @@ internal static class VolumeScanFamilies
             "kind is exact, or bound where too many disks are unavailable to read their units. Absent while no volume "
                 + "has lost a unit, and while the risk is unknown.",
             analysis =>
-                analysis.Risk is { UnknownReason: null, Worst: { } worst } ? [worst] : Array.Empty<VolumeLoss>(),
+                analysis.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
+                    ? [worst]
+                    : Array.Empty<VolumeLoss>(),
             (lines, worst) => lines.Add(worst.Left, worst.IsWorstCase ? "bound" : "exact")
         ),
         Each(
@@ -118,7 +120,7 @@ internal static class VolumeScanFamilies
             "idc",
             "Free chunks that a repair can use: on normal, writable disks of live hosts.",
             $"{DiskSource} A unit is repaired within its IDC.",
-            analysis => analysis.Reserves,
+            analysis => analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.Usable, reserve.Idc)
         ),
         Each(
@@ -127,7 +129,7 @@ internal static class VolumeScanFamilies
             "Used chunks on normal disks of live hosts.",
             "/disk/list of normal disks, every five minutes. Absent while all disks are normal: then it is "
                 + "clustermgr_chunks minus clustermgr_chunks_free.",
-            analysis => analysis.Snapshot.Disks.Disks.IsEmpty ? [] : analysis.Reserves,
+            analysis => analysis.Snapshot.Disks.Disks.IsEmpty ? [] : analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.Used, reserve.Idc)
         ),
         Each(
@@ -137,7 +139,7 @@ internal static class VolumeScanFamilies
             $"{DiskSource} At 0, one failed host stops all writes where host_aware is on. "
                 + "By the enabled code mode with "
                 + "the most units. Absent where clients write with fewer hosts, so without host_aware.",
-            DiskFacts.GetSpareHosts,
+            analysis => DiskFacts.GetSpareHosts(analysis.Storage),
             (lines, spare) => lines.Add(spare.Hosts, spare.Idc)
         ),
         Each(
@@ -146,7 +148,7 @@ internal static class VolumeScanFamilies
             "Chunks, used or usable, of the largest blobnode.",
             $"{DiskSource} If clustermgr_chunks_usable is less, the IDC cannot repair the loss of this host. Absent "
                 + "in an IDC of one host.",
-            analysis => analysis.Reserves,
+            analysis => analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.LargestHost, reserve.Idc)
         ),
     ];
@@ -157,8 +159,9 @@ internal static class VolumeScanFamilies
     private static IEnumerable<KeyValuePair<VolumeDamage, long>> GetDegraded(ClusterAnalysis analysis) =>
         analysis switch
         {
-            { Risk: { UnknownReason: null, Disks.Count: 0 } } => [],
-            { Risk.UnknownReason: null, Snapshot.LostUnits: { UnlistedIdcs.IsEmpty: true } lost } => lost.Counts,
+            { Volumes.Risk: { UnknownReason: null, Disks.Count: 0 } } => [],
+            { Volumes.Risk.UnknownReason: null, Snapshot.LostUnits: { UnlistedIdcs.IsEmpty: true } lost } =>
+                lost.Counts,
             _ => GetCounts(analysis).Where(count => count.Key.Missing > 0),
         };
 

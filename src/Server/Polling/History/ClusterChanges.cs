@@ -35,7 +35,9 @@ internal static class ClusterChanges
             LeaderChange(old, now),
             QuorumChange(old.LinearizableReadUp, now.LinearizableReadUp),
             .. old.Disks.Disks == now.Disks.Disks ? [] : DiskChanges(old.Disks, now.Disks),
-            .. ReferenceEquals(old.DiskIo, now.DiskIo) ? [] : HealthChanges(before.Health, after.Health, now),
+            .. ReferenceEquals(old.DiskIo, now.DiskIo)
+                ? []
+                : HealthChanges(before.Storage.Health, after.Storage.Health, now),
             .. old.Switches.Zip(now.Switches, SwitchChange),
         ];
         return changes.OfType<ClusterChange>();

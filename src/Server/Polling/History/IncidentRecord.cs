@@ -31,6 +31,9 @@ internal sealed record IncidentRecord(
     /// <summary>Null if no access service was measured during the incident.</summary>
     public FailedRequests? FailedRequests { get; init; }
 
+    /// <summary>The title without its impact. Null if no cause is known, and in records before 1.5.0.</summary>
+    public string? Fault { get; init; }
+
     /// <summary>The translatable title. It is not stored, so after a restart only the English title is
     /// available.</summary>
     [JsonIgnore]

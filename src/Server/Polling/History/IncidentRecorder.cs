@@ -64,13 +64,13 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             (_observedAt, _isRestarted) = (now, false);
             var (begun, since) = (isObserved ? minutes : 0, _gap?.To ?? DateTimeOffset.MinValue);
             ImmutableArray<ClusterChange> changes = [];
-            if (_writes.Observe(analysis.Writes, snapshot, begun, since, now))
+            if (_writes.Observe(analysis.Clients.Writes, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Writes!, "writes", PageMessages.ClientWrites));
+                changes = changes.Add(Describe(analysis.Clients.Writes!, "writes", PageMessages.ClientWrites));
             }
-            if (_reads.Observe(analysis.Reads, snapshot, begun, since, now))
+            if (_reads.Observe(analysis.Clients.Reads, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Reads!, "reads", PageMessages.ClientReads));
+                changes = changes.Add(Describe(analysis.Clients.Reads!, "reads", PageMessages.ClientReads));
             }
             return changes;
         }
@@ -84,7 +84,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && analysis.FoundIncidents.IsEmpty))
             {
                 // Failures that are still in the window may be the beginning of an incident.
-                var (total, recent) = (analysis.Snapshot.Access.Total, analysis.Requests.Recent);
+                var (total, recent) = (analysis.Snapshot.Access.Total, analysis.Clients.Requests.Recent);
                 _counted = analysis.Snapshot.Access.IsAnyFailing
                     ? _counted
                     : new(
@@ -103,7 +103,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             _open.ForEach(open => open.Update([.. present[open]], now));
             var current = _open.MaxBy(open => (open.IsUrgent, open.ChangedAt))!;
             current.AddFailures(GetRecent(_writes), GetRecent(_reads));
-            if (!analysis.Requests.Measured.IsEmpty)
+            if (!analysis.Clients.Requests.Measured.IsEmpty)
             {
                 var (before, total) = (_counted, _counted = analysis.Snapshot.Access.Total);
                 current.AddFailedRequests(

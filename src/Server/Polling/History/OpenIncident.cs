@@ -53,6 +53,7 @@ internal sealed class OpenIncident(IncidentRecord record)
             )
             {
                 Headline = first.Headline,
+                Fault = first.Fault?.ToString(),
             }
         );
     }
@@ -72,7 +73,13 @@ internal sealed class OpenIncident(IncidentRecord record)
             var isUnexplained = Record.Cause is "cause_unknown" or "clients_hurt" && incident.Fault is not null;
             if (!incident.IsRecovery && (incident.Impact < Record.Impact || isUnexplained))
             {
-                Record = Record with { Cause = incident.Cause, Title = incident.Title, Headline = incident.Headline };
+                Record = Record with
+                {
+                    Cause = incident.Cause,
+                    Title = incident.Title,
+                    Headline = incident.Headline,
+                    Fault = incident.Fault?.ToString(),
+                };
             }
             Record = Record with
             {

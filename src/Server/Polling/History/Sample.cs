@@ -14,8 +14,10 @@ internal readonly record struct Sample(
 {
     public static Sample FromAnalysis(ClusterAnalysis analysis)
     {
-        var space = analysis.Leader?.Reading?.Blobnodes;
-        var lag = analysis.Peers.Where(peer => peer is { IsLeader: false, IsVoter: true }).Max(peer => peer.LagEntries);
+        var space = analysis.Raft.Leader?.Reading?.Blobnodes;
+        var lag = analysis
+            .Raft.Peers.Where(peer => peer is { IsLeader: false, IsVoter: true })
+            .Max(peer => peer.LagEntries);
         return new(
             DateTimeOffset.FromUnixTimeSeconds(analysis.Snapshot.At.ToUnixTimeSeconds()),
             Leadership.HighestTerm(analysis.Snapshot),

@@ -71,7 +71,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
                 context.Request.Query.ContainsKey(Report)
                     ? CreateReport(page, AlertListDocument.Create(alerting.Current))
                     : null,
-                context.Request.Query.ContainsKey(Disks) ? DiskHealthDocument.List(page.Analysis) : null
+                context.Request.Query.ContainsKey(Disks) ? DiskHealthDocument.List(page.Analysis.Storage) : null
             ),
             ApiJsonContext.Default.ClusterPageDocument
         );

@@ -71,14 +71,14 @@ internal static class DetailView
                 Section(
                     PageMessages.Disks,
                     DiskTables.ByIdc(analysis),
-                    DiskTables.Health(analysis),
+                    DiskTables.Health(analysis.Storage),
                     DiskTables.Progress(analysis),
                     DiskTables.NotNormal(analysis.Snapshot)
                 ),
                 Section(PageMessages.TaskSwitches, TaskTables.Switches(analysis.Snapshot)),
                 Section(PageMessages.PastIncidents, PastIncidents.RenderList(incidents)),
                 Section(PageMessages.Events, Timeline.Render(history.Events(), history.Began)),
-                Section(PageMessages.Hosts, HostTable.Render(analysis, host))
+                Section(PageMessages.Hosts, HostTable.Render(analysis.Storage, host))
             )}
             {Column(
                 "minor",
@@ -87,12 +87,12 @@ internal static class DetailView
                 Section(Message.Verbatim("Raft"), RaftPlots.Render(samples)),
                 Section(
                     PageMessages.ServicesAndVolumes,
-                    TaskTables.Services(analysis),
-                    TaskTables.Volumes(analysis.Leader?.Reading?.Volumes),
+                    TaskTables.Services(analysis.Services),
+                    TaskTables.Volumes(analysis.Raft.Leader?.Reading?.Volumes),
                     VolumeScanTable.Render(analysis.Snapshot)
                 )
             )}
-            {(analysis.Peers.IsEmpty ? null : Column("wide peers", Section(PageMessages.RaftPeers, peers)))}
+            {(analysis.Raft.Peers.IsEmpty ? null : Column("wide peers", Section(PageMessages.RaftPeers, peers)))}
             </div>
             """
         );

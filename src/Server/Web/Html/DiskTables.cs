@@ -18,10 +18,10 @@ internal static class DiskTables
 
     public static Markup ByIdc(ClusterAnalysis analysis)
     {
-        var types = DiskFacts.NodeTypes(analysis.LeaderStat).ToList();
+        var types = DiskFacts.NodeTypes(analysis.Storage.LeaderStat).ToList();
         return types.Count == 0
             ? Markup.From($"""<p class="none">{PageMessages.NeedsLeader}</p>""")
-            : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis, node.Type, node.Space)));
+            : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis.Storage, node.Type, node.Space)));
     }
 
     /// <summary>Whether the cluster has nodes of this type. Most clusters have no shardnodes.</summary>

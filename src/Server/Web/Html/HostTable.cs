@@ -17,7 +17,7 @@ internal static class HostTable
             );
         }
         var unhealthy = analysis
-            .Hosts.Unhealthy.Select(host => host.Url)
+            .Services.Hosts.Unhealthy.Select(host => host.Url)
             .Concat(analysis.Health.Unhealthy.Select(disk => disk.Disk.Host))
             .ToHashSet();
         var hosts = chunks
@@ -33,7 +33,7 @@ internal static class HostTable
         var table = new TableBuilder<HostSpace>(hosts.Take(MaxHosts))
             .Add(PageMessages.Host, host => new(host.Host) { Html = Link(snapshot.Cluster, host.Host) })
             .Add("IDC", host => ReportCell.From(host.Idc))
-            .Add(PageMessages.State, host => State(analysis.Hosts.Find(host.Host)?.Liveness))
+            .Add(PageMessages.State, host => State(analysis.Services.Hosts.Find(host.Host)?.Liveness))
             .AddNumber(PageMessages.ChunksUsed, host => UsedShare(host.Used, host.Free))
             .AddNumber(PageMessages.Used, host => ReportCell.Count<long>(host.Used))
             .AddNumber(PageMessages.Free, host => ReportCell.Count<long>(host.Free))
@@ -41,7 +41,7 @@ internal static class HostTable
             .Build("hosts");
         var list = Table.Render(caption, table);
         return Markup.From(
-            $"""<div data-key="list">{list}{disks}{RenderUnverified(analysis)}<p class="none">{updated}</p></div>"""
+            $"""<div data-key="list">{list}{disks}{RenderUnverified(analysis.Services)}<p class="none">{updated}</p></div>"""
         );
     }
 

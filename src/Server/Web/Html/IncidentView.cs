@@ -85,7 +85,7 @@ internal static class IncidentView
         );
 
     private static Markup? RenderCommand(ClusterPage page, RemediationStep remedy) =>
-        CommandText.GetCommand(remedy, page.Analysis) is { Length: > 0 } command
+        CommandText.GetCommand(remedy, page.Analysis.Services) is { Length: > 0 } command
             ? Markup.From(
                 $"""
                  <span class="next"><code>{command}</code> {AlertItems.CopyButton}</span>
@@ -117,7 +117,7 @@ internal static class IncidentView
                 ? Markup.From($" {PageMessages.Paged($"{name}", TimeText.At(page.Snapshot.ToWallClock(since)))}")
             : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
-            && !page.Analysis.Holds(ConditionKind.ClientsCannotWrite)
+            && !page.Analysis.Diagnosis.Holds(ConditionKind.ClientsCannotWrite)
                 ? Markup.From($" {AlertItems.RenderPending(next, fires, page.Snapshot.WallClockAt)}")
             : null;
     }

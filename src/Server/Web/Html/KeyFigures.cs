@@ -12,9 +12,9 @@ internal static class KeyFigures
 
     public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
-        var (up, members) = analysis.CountMembers();
-        var broken = DiskFacts.CountOutOfService(analysis);
-        var silent = DiskFacts.Sum(analysis, analysis.CountExpired);
+        var (up, members) = analysis.Raft.CountMembers();
+        var broken = DiskFacts.CountOutOfService(analysis.Storage);
+        var silent = DiskFacts.Sum(analysis.Storage, analysis.Storage.CountExpired);
         var reads = analysis.Snapshot.LinearizableReadUp;
         var quorum = HtmlText.OrUnknown(
             reads,
@@ -23,10 +23,10 @@ internal static class KeyFigures
         return Markup.From(
             $"""
             <dl class="essentials" data-key="essentials">
-            {Clients(PageMessages.ClientsCanWrite, analysis, analysis.Writes)}{(
-                analysis.Reads is { } answer ? Clients(PageMessages.ClientsCanRead, analysis, answer) : null
+            {Clients(PageMessages.ClientsCanWrite, analysis, analysis.Clients.Writes)}{(
+                analysis.Clients.Reads is { } answer ? Clients(PageMessages.ClientsCanRead, analysis, answer) : null
             )}
-            {Requests(analysis.Requests)}{Leader(analysis.DescribeLeader())}
+            {Requests(analysis.Clients.Requests)}{Leader(analysis.Raft.DescribeLeader())}
             {Tile(PageMessages.MembersUp, Markup.FromText(PageMessages.PartOf(up, members)), null, up < members)}
             {Margin(analysis)}
             {Tile(PageMessages.QuorumReads, quorum, null, reads == false)}
@@ -82,13 +82,13 @@ internal static class KeyFigures
     private static Markup Margin(ClusterAnalysis analysis) =>
         Tile(
             PageMessages.FaultTolerance,
-            analysis.QuorumMargin < 0
+            analysis.Raft.QuorumMargin < 0
                 ? Markup.From($"{PageMessages.QuorumIsLost}")
-                : HtmlText.Count(analysis.QuorumMargin),
-            analysis is not { Voters: { } voters, Quorum: { } quorum } ? null
+                : HtmlText.Count(analysis.Raft.QuorumMargin),
+            analysis is not { Raft.Voters: { } voters, Raft.Quorum: { } quorum } ? null
                 : voters == 1 ? PageMessages.OneVoter(quorum)
                 : PageMessages.Voters(voters, quorum),
-            IsMarginLow(analysis.QuorumMargin, analysis.Snapshot.Members.Length)
+            IsMarginLow(analysis.Raft.QuorumMargin, analysis.Snapshot.Members.Length)
         );
 
     private static Markup Switches(ClusterSnapshot snapshot)
@@ -116,10 +116,10 @@ internal static class KeyFigures
 
     private static Markup Writable(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
     {
-        var space = analysis.Leader?.Reading?.Blobnodes;
+        var space = analysis.Raft.Leader?.Reading?.Blobnodes;
         var share =
             space is { Total: 0 } ? PageMessages.NoDiskYet
-            : DiskFacts.GetCapacity(analysis) is { } capacity && space?.Writable is { } writable
+            : DiskFacts.GetCapacity(analysis.Storage) is { } capacity && space?.Writable is { } writable
                 ? PageMessages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
             : Message.Verbatim("");
         var left = GetTimeLeft(analysis, samples);
@@ -139,9 +139,9 @@ internal static class KeyFigures
         var before = samples.LastOrDefault(sample => sample.At <= from);
         if (
             before.UsedBytes is not { } was
-            || analysis.Leader?.Reading?.Blobnodes
+            || analysis.Raft.Leader?.Reading?.Blobnodes
                 is not { Used: { } used, Writable: { } writable, Total: { } total and > 0 }
-            || DiskFacts.GetCapacity(analysis) is not { } capacity
+            || DiskFacts.GetCapacity(analysis.Storage) is not { } capacity
             || used <= was
         )
         {

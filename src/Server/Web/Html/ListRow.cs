@@ -36,13 +36,13 @@ internal static class ListRow
             "writes",
             ReportColumn.From(PageMessages.ClientsCanWrite),
             Descending: true,
-            page => SortValue.From((int?)page.Analysis.Writes?.Answer)
+            page => SortValue.From((int?)page.Analysis.Clients.Writes?.Answer)
         ),
         new(
             "leader",
             ReportColumn.From(PageMessages.Leader),
             false,
-            page => SortValue.From(GetLeaderName(page.Analysis.DescribeLeader()))
+            page => SortValue.From(GetLeaderName(page.Analysis.Raft.DescribeLeader()))
         ),
         new(
             "members",
@@ -50,7 +50,7 @@ internal static class ListRow
             Descending: false,
             page =>
             {
-                var (up, members) = page.Analysis.CountMembers();
+                var (up, members) = page.Analysis.Raft.CountMembers();
                 return SortValue.From((double)up / members);
             }
         ),
@@ -58,13 +58,13 @@ internal static class ListRow
             "margin",
             ReportColumn.From(PageMessages.FaultTolerance, isNumeric: true),
             false,
-            page => SortValue.From(page.Analysis.QuorumMargin)
+            page => SortValue.From(page.Analysis.Raft.QuorumMargin)
         ),
         new(
             "broken",
             ReportColumn.From(PageMessages.BrokenDisks, isNumeric: true),
             Descending: true,
-            page => SortValue.From(DiskFacts.CountOutOfService(page.Analysis))
+            page => SortValue.From(DiskFacts.CountOutOfService(page.Analysis.Storage))
         ),
         new(
             "space",
@@ -82,7 +82,7 @@ internal static class ListRow
             page.Snapshot.Cluster,
             .. GetLabels(page.Snapshot),
             page.VerdictText,
-            GetLeaderName(page.Analysis.DescribeLeader()) ?? "",
+            GetLeaderName(page.Analysis.Raft.DescribeLeader()) ?? "",
             .. GetOtherIncidents(page).Select(incident => incident.Title),
         ];
 
@@ -110,7 +110,7 @@ internal static class ListRow
     {
         var analysis = page.Analysis;
         var name = page.Snapshot.Cluster;
-        var (up, members) = analysis.CountMembers();
+        var (up, members) = analysis.Raft.CountMembers();
         var more = GetOtherIncidents(page);
         var further =
             more.Length == 0
@@ -130,11 +130,14 @@ internal static class ListRow
             Markup.From(
                 $"""{VerdictText.Render(page)}{further}<small class="match">{DescribeMatch(page, words)}</small>"""
             ),
-            HtmlText.Highlight(analysis.Writes?.Obstacle is not null, HtmlText.OrUnknown(analysis.Writes?.Word)),
-            Leader(analysis.DescribeLeader()),
+            HtmlText.Highlight(
+                analysis.Clients.Writes?.Obstacle is not null,
+                HtmlText.OrUnknown(analysis.Clients.Writes?.Word)
+            ),
+            Leader(analysis.Raft.DescribeLeader()),
             HtmlText.Highlight(up < members, Markup.FromText(PageMessages.PartOf(up, members))),
             HtmlText.OrUnknown(
-                analysis.QuorumMargin,
+                analysis.Raft.QuorumMargin,
                 margin =>
                     HtmlText.Highlight(
                         KeyFigures.IsMarginLow(margin, members),
@@ -142,7 +145,7 @@ internal static class ListRow
                     )
             ),
             HtmlText.OrUnknown(
-                DiskFacts.CountOutOfService(analysis),
+                DiskFacts.CountOutOfService(analysis.Storage),
                 disks => HtmlText.Highlight(disks > 0, HtmlText.Count((long?)disks))
             ),
             Space(WritableShare(analysis)),
@@ -174,8 +177,8 @@ internal static class ListRow
         alerts.SelectMany(alert => (string[])[alert.Name, alert.Subject]).Distinct();
 
     private static double? WritableShare(ClusterAnalysis analysis) =>
-        DiskFacts.GetCapacity(analysis) is { } capacity and > 0
-        && analysis.Leader?.Reading?.Blobnodes?.Writable is { } writable
+        DiskFacts.GetCapacity(analysis.Storage) is { } capacity and > 0
+        && analysis.Raft.Leader?.Reading?.Blobnodes?.Writable is { } writable
             ? (double)writable / capacity
             : null;
 

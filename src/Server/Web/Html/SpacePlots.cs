@@ -5,7 +5,7 @@ internal static class SpacePlots
     public static Markup Gauges(ClusterAnalysis analysis)
     {
         var types = DiskFacts
-            .NodeTypes(analysis.LeaderStat)
+            .NodeTypes(analysis.Storage.LeaderStat)
             .Where(node => node.Space.Total is not null && DiskTables.IsInUse(node))
             .ToList();
         return types.Count == 0
@@ -36,7 +36,7 @@ internal static class SpacePlots
     private static Markup Gauge(ClusterAnalysis analysis, string type, SpaceReading space, bool named)
     {
         // Writable space is shown relative to the capacity for user data, which excludes parity.
-        var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis) : space.Total;
+        var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis.Storage) : space.Total;
         (Message Name, long? Bytes, string Class, bool Always)[] figures =
         [
             (PageMessages.UsedSpace, space.Used, "strong", true),

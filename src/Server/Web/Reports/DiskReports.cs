@@ -31,10 +31,10 @@ internal static class DiskReports
         ReportCell.From(Message.ForState(LabelNames.ToLabel(health)), isOdd: health < DiskHealth.Ok);
 
     public static ReportTable Progress(ClusterAnalysis analysis) =>
-        new TableBuilder<DiskProgress>(ProgressFacts.GetDisksInProgress(analysis))
+        new TableBuilder<DiskProgress>(ProgressFacts.GetDisksInProgress(analysis.Storage))
             .Add(PageMessages.Disk, disk => ReportCell.Id(disk.Disk))
             .Add(PageMessages.Task, disk => ReportCell.State(disk.Task == TaskReading.DiskDrop ? "drop" : "repair"))
-            .Add(PageMessages.UnitsMoved, disk => UnitsMoved(disk, ProgressFacts.IsStalled(analysis, disk)))
+            .Add(PageMessages.UnitsMoved, disk => UnitsMoved(disk, ProgressFacts.IsStalled(analysis.Storage, disk)))
             .AddNumber(PageMessages.PerMinute, disk => Rate(analysis, disk), dropOrder: 1, isVolatile: true)
             .Add(PageMessages.Outlook, disk => Outlook(analysis, disk))
             .AddAge(PageMessages.LastChange, disk => analysis.Snapshot.ToWallClock(disk.AdvancedAt))
@@ -53,10 +53,15 @@ internal static class DiskReports
     }
 
     private static ReportCell Rate(ClusterAnalysis analysis, DiskProgress disk) =>
-        ReportCell.From(ProgressFacts.GetJobsPerMinute(analysis, disk)?.ToString("0.#", CultureInfo.InvariantCulture));
+        ReportCell.From(
+            ProgressFacts.GetJobsPerMinute(analysis.Storage, disk)?.ToString("0.#", CultureInfo.InvariantCulture)
+        );
 
     private static ReportCell Outlook(ClusterAnalysis analysis, DiskProgress disk) =>
-        ReportCell.From(ProgressFacts.DescribeOutlook(analysis, disk), isOdd: ProgressFacts.IsStalled(analysis, disk));
+        ReportCell.From(
+            ProgressFacts.DescribeOutlook(analysis.Storage, disk),
+            isOdd: ProgressFacts.IsStalled(analysis.Storage, disk)
+        );
 
     public static ReportTable Volumes(VolumeScan? scan) =>
         new TableBuilder<KeyValuePair<VolumeDamage, long>>(scan?.OrderedCounts ?? [])

@@ -19,7 +19,7 @@ internal static class MemberReports
 
     /// <summary>Builds the table of the leader's raft peers. It is empty if no leader responded.</summary>
     public static ReportTable Peers(ClusterAnalysis analysis) =>
-        new TableBuilder<PeerView>(analysis.Peers)
+        new TableBuilder<PeerView>(analysis.Raft.Peers)
             .Add(PageMessages.RaftAddress, peer => ReportCell.From(peer.Row.Host))
             .AddNumber(PageMessages.Node, peer => ReportCell.Id(peer.Row.Id))
             .Add(PageMessages.Role, Role, dropOrder: 1)
@@ -53,12 +53,12 @@ internal static class MemberReports
     private static ReportCell Commit(MemberRecord member) => ReportCell.Id(member.Reading?.Raft.Commit);
 
     private static ReportCell Lag(ClusterAnalysis analysis, MemberRecord member) =>
-        ReportCell.Count(analysis.GetLag(member));
+        ReportCell.Count(analysis.Raft.GetLag(member));
 
     private static ReportCell SafeToRestart(ClusterAnalysis analysis, MemberRecord member)
     {
-        var safe = analysis.SafeToRestart[analysis.Snapshot.Members.IndexOf(member)];
-        var isRemoved = analysis.GetHealth(member).Raft == RaftStanding.Removed;
+        var safe = analysis.Raft.SafeToRestart[analysis.Snapshot.Members.IndexOf(member)];
+        var isRemoved = analysis.Raft.GetHealth(member).Raft == RaftStanding.Removed;
         return isRemoved ? ReportCell.From(PageMessages.RemovedStopIt, isOdd: true)
             : safe == false && member.NeedsStart ? ReportCell.From(PageMessages.StartIt)
             : ReportCell.YesNo(safe);
@@ -67,11 +67,7 @@ internal static class MemberReports
     /// <summary>Returns the incident's description without the leading member name, which the row already
     /// shows.</summary>
     private static Message GetReason(Incident incident, string member) =>
-        (incident.Fault ?? Message.Verbatim("")).WithEnglish(
-            incident.What.StartsWith($"{member} ", StringComparison.Ordinal)
-                ? incident.What[(member.Length + 1)..]
-                : incident.What
-        );
+        incident.Fault?.WithoutSubject(member) ?? Message.Verbatim("");
 
     private static ReportCell Role(StatReading stat)
     {

@@ -25,7 +25,7 @@ internal static class StatusDocument
     {
         var analysis = page.Analysis;
         var snapshot = analysis.Snapshot;
-        var leader = analysis.LeaderStat;
+        var leader = analysis.Storage.LeaderStat;
         // List each alert once: firing alerts with their text, and pending alerts with the time until they fire.
         var grid = (alerts?.Of(snapshot.Cluster) ?? [])
             .Where(listed => listed.FiresAt is not null || !page.Alerts.Any(listed.Is))
@@ -47,8 +47,8 @@ internal static class StatusDocument
                 ),
                 MemberReports.Members(analysis).ForTerminal(),
                 MemberReports.Peers(analysis),
-                .. StorageGrids.Disks(analysis),
-                DiskReports.Unhealthy(analysis),
+                .. StorageGrids.Disks(analysis.Storage),
+                DiskReports.Unhealthy(analysis.Storage),
                 DiskReports.Progress(analysis).ForTerminal(),
                 DiskReports.NotNormal(snapshot).ForTerminal(),
                 StorageGrids.Space(leader),
@@ -63,7 +63,7 @@ internal static class StatusDocument
                             : []
                     )
                     .ForTerminal(),
-                TaskReports.Services(analysis),
+                TaskReports.Services(analysis.Services),
             ]
         );
     }
@@ -96,7 +96,7 @@ internal static class StatusDocument
             foreach (var (index, step) in incident.Instructions.Index())
             {
                 rows.Add((index == 0 ? "do now" : "then", step.ToString()));
-                if (CommandText.GetCommand(step, analysis) is { Length: > 0 } command)
+                if (CommandText.GetCommand(step, analysis.Services) is { Length: > 0 } command)
                 {
                     rows.Add(("", command));
                 }

@@ -12,15 +12,15 @@ internal static class SummaryRows
     {
         var snapshot = analysis.Snapshot;
         var isBlind = !snapshot.Members.Any(member => member.Up);
-        if (analysis.Writes is not null || !isBlind)
+        if (analysis.Clients.Writes is not null || !isBlind)
         {
-            yield return ("writes", analysis.Writes is { } writes ? Describe(writes, snapshot) : NotKnown);
+            yield return ("writes", analysis.Clients.Writes is { } writes ? Describe(writes, snapshot) : NotKnown);
         }
-        if (analysis.Reads is { } reads)
+        if (analysis.Clients.Reads is { } reads)
         {
             yield return ("reads", Describe(reads, snapshot));
         }
-        var requests = new RequestsDocument(analysis.Requests);
+        var requests = new RequestsDocument(analysis.Clients.Requests);
         yield return (
             "requests",
             $"{(requests.FormatFailures() is { } share ? $"{share} fail, of " : "")}{requests.Describe()}"
@@ -28,8 +28,11 @@ internal static class SummaryRows
         if (!isBlind)
         {
             yield return ("leader", Leader(analysis));
-            yield return ("voters", analysis.Voters is { } voters ? $"{voters}, quorum {analysis.Quorum}" : NotKnown);
-            yield return ("tolerance", analysis.QuorumMargin is { } margin ? Margin(margin) : NotKnown);
+            yield return (
+                "voters",
+                analysis.Raft.Voters is { } voters ? $"{voters}, quorum {analysis.Raft.Quorum}" : NotKnown
+            );
+            yield return ("tolerance", analysis.Raft.QuorumMargin is { } margin ? Margin(margin) : NotKnown);
             yield return (
                 "quorum",
                 snapshot.LinearizableReadUp switch
@@ -48,7 +51,7 @@ internal static class SummaryRows
             {
                 yield return ("tasks", $"scheduler: {snapshot.Scheduler.Describe()}");
             }
-            if (analysis.Leader is null)
+            if (analysis.Raft.Leader is null)
             {
                 yield return ("note", "lag, disks by IDC, space and volumes need a leader, and none answers");
             }
@@ -77,7 +80,7 @@ internal static class SummaryRows
 
     private static string Leader(ClusterAnalysis analysis)
     {
-        if (analysis.DescribeLeader() is not { } leader)
+        if (analysis.Raft.DescribeLeader() is not { } leader)
         {
             return NotKnown;
         }
@@ -99,12 +102,12 @@ internal static class SummaryRows
             .Where(entry => entry.Disks > 0)
             .Select(entry => $"{entry.Disks} {entry.State.Name}");
         var more = disks.Lists.Values.Any(list => list.Truncated) ? " or more" : "";
-        var silent = DiskFacts.Sum(analysis, analysis.CountExpired) is > 0 and { } count
+        var silent = DiskFacts.Sum(analysis.Storage, analysis.Storage.CountExpired) is > 0 and { } count
             ? $"{count} without heartbeat; "
             : "";
         var unhealthy = string.Concat(
             analysis
-                .Health.Unhealthy.CountBy(disk => disk.Health)
+                .Storage.Health.Unhealthy.CountBy(disk => disk.Health)
                 .Select(same => $"{same.Value} {LabelNames.ToLabel(same.Key)}; ")
         );
         return $"{unhealthy}{silent}{disks.All.Length}{more} not normal{AppendList(": ", states)}"
