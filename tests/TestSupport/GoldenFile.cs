@@ -9,15 +9,16 @@ public static class GoldenFile
     public static bool IsUpdated => Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1";
 
     /// <param name="path">The golden file, relative to the repository root.</param>
-    public static void AssertMatches(string path, string actual)
+    /// <param name="normalize">Removes from both texts what does not matter.</param>
+public static void AssertMatches(string path, string actual, Func<string, string>? normalize = null)
     {
         var file = Path.Combine(GetRepositoryRoot(), path);
-        if (IsUpdated)
+        normalize ??= text => text; if (IsUpdated && !(File.Exists(file) && normalize(File.ReadAllText(file)) == normalize(actual)))
         {
             File.WriteAllText(file, actual);
         }
         Assert.True(File.Exists(file), $"{path} is missing: run this test with UPDATE_GOLDEN=1 and read what it wrote");
-        Assert.Equal(File.ReadAllText(file), actual);
+        Assert.Equal(normalize(File.ReadAllText(file)), normalize(actual));
     }
 
     public static string GetRepositoryRoot()

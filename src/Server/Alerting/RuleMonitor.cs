@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Hosting;
+
 namespace ClustermgrExporter.Alerting;
 
 internal sealed record AlertingServices(
@@ -16,7 +18,7 @@ internal sealed record AlertingServices(
 /// <summary>Evaluates the rules for every cluster every ten seconds and publishes the alerts. If alerting is
 /// configured, also sends firing alerts to Alertmanager, either always or only while the exporter is not being
 /// scraped.</summary>
-internal sealed class RuleMonitor : IAsyncDisposable
+internal sealed class RuleMonitor : BackgroundService
 {
     /// <summary>The evaluation interval of all rules; it equals that of the paging group in the rules file.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -38,11 +40,10 @@ internal sealed class RuleMonitor : IAsyncDisposable
     private readonly ClusterRuleEvaluator _exporter;
     private readonly AlertStateFile? _file;
     private readonly AlertOutbox _outbox;
-    private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource _configured = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SemaphoreSlim _evaluating = new(1);
     private readonly long _startedAt;
-    private Task _running = Task.CompletedTask;
-    private ITimer? _progress;
+
     private long _checkedAt;
 
     /// <summary>The number of progress checks since the last completed evaluation.</summary>
@@ -63,14 +64,6 @@ internal sealed class RuleMonitor : IAsyncDisposable
     }
 
     public Uri Page { get; set; } = new($"http://{Environment.MachineName}/");
-
-    /// <summary>Starts the evaluation loop. Restore the saved alerts first: they are ignored once it has run.</summary>
-    public void Start()
-    {
-        _running = RunAsync(_stop.Token);
-        _checkedAt = _services.Time.GetTimestamp();
-        _progress = _services.Time.CreateTimer(_ => CheckProgress(), null, ProgressInterval, ProgressInterval);
-    }
 
     /// <summary>Prepares a new configuration and returns a function that applies it and cannot fail. Active alerts are
     /// kept.</summary>
@@ -106,6 +99,7 @@ internal sealed class RuleMonitor : IAsyncDisposable
                 Restore(config, senders);
             }
             await _outbox.UseAsync(config, senders);
+            _configured.TrySetResult();
         }
         finally
         {
@@ -116,19 +110,36 @@ internal sealed class RuleMonitor : IAsyncDisposable
     /// <summary>Completes when no request to Alertmanager is in flight.</summary>
     public Task Idle => _outbox.Idle;
 
-    public async ValueTask DisposeAsync()
+    /// <summary>Saves the alerts even if slow requests have used up the host's shutdown timeout.</summary>
+    public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        await (_progress?.DisposeAsync() ?? ValueTask.CompletedTask);
-        await _stop.CancelAsync();
-        await _running;
+        await base.StopAsync(CancellationToken.None);
         await _outbox.DisposeAsync();
-        _stop.Dispose();
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
         _evaluating.Dispose();
     }
 
-    private async Task RunAsync(CancellationToken ct)
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Task.Yield();
+        // The first configuration restores the saved alerts, which are ignored once the rules have run.
+        await _configured.Task.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _checkedAt = _services.Time.GetTimestamp();
+        await using var progress = _services.Time.CreateTimer(
+            _ => CheckProgress(),
+            null,
+            ProgressInterval,
+            ProgressInterval
+        );
+        await RunAsync(stoppingToken);
+    }
+
+    /// <summary>The evaluation loop. A simulation runs it on its own thread, without the host.</summary>
+public async Task RunAsync(CancellationToken ct)
+    {
         using var timer = new PeriodicTimer(PreviewInterval, _services.Time);
         var next = Interval.TotalSeconds;
         try

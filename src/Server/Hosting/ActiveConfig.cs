@@ -117,6 +117,10 @@ internal sealed class ActiveConfig : IAsyncDisposable
     /// shutdown.</summary>
     public async ValueTask DisposeAsync()
     {
+        if (_disposed)
+        {
+            return;
+        }
         StopWatching();
         await _discovery.StopAsync();
         await _reloading.WaitAsync();

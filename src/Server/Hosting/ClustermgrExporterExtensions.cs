@@ -18,7 +18,7 @@ public static class ClustermgrExporterExtensions
         ClustermgrExporterOptions options
     )
     {
-        if (builder.Services.Any(service => service.ServiceType == typeof(HostedExporter)))
+        if (builder.Services.Any(service => service.ServiceType == typeof(ExporterSetup)))
         {
             throw new InvalidOperationException(
                 "AddClustermgrExporter was called before; name all clusters in one ConfigurationFile"
@@ -29,26 +29,26 @@ public static class ClustermgrExporterExtensions
         {
             throw new InvalidOperationException(string.Join('\n', loaded.Errors));
         }
-        builder.Services.AddSingleton(services => new HostedExporter(options, () => StartAsync(services)));
-        builder.Services.AddHostedService(services => services.GetRequiredService<HostedExporter>());
+        builder.Services.AddExporter(CreateSetup, storagePath: null);
         return builder;
 
-        Task<RunningExporter> StartAsync(IServiceProvider services)
+        ExporterSetup CreateSetup(IServiceProvider services)
         {
             var log = options.OwnLogger ?? HostLog.Create(services.GetRequiredService<ILoggerFactory>());
             foreach (var warning in loaded.Warnings)
             {
                 log.Warning("{Warning:l}", warning);
             }
-            return RunningExporter.StartAsync(
+            return new(
                 loaded.Config,
                 new ServerOptions([], options.TelemetryPath) { ExternalUrl = options.ExternalUrl },
                 log,
-                TimeProvider.System,
-                descriptors: null,
-                loaded.Reload,
-                alerting: loaded.Alerting
-            );
+                TimeProvider.System
+            )
+            {
+                ReadFiles = loaded.Reload,
+                Alerting = loaded.Alerting,
+            };
         }
     }
 
@@ -58,64 +58,12 @@ public static class ClustermgrExporterExtensions
     public static IEndpointConventionBuilder MapClustermgrExporter(this IEndpointRouteBuilder endpoints)
     {
         var exporter =
-            endpoints.ServiceProvider.GetService<HostedExporter>()
+            endpoints.ServiceProvider.GetService<PageRouter>()
             ?? throw new InvalidOperationException(
                 "call builder.AddClustermgrExporter(options) before app.MapClustermgrExporter()"
             );
         var group = endpoints.MapGroup("");
-        foreach (var pattern in PageRouter.Patterns(exporter.TelemetryPath))
-        {
-            group.Map(pattern, (RequestDelegate)(context => exporter.AnswerAsync(context, pattern)));
-        }
+        exporter.Map(group);
         return group;
-    }
-
-    private sealed class HostedExporter(ClustermgrExporterOptions options, Func<Task<RunningExporter>> start)
-        : IHostedService
-    {
-        private RunningExporter? _running;
-
-        public string TelemetryPath => options.TelemetryPath;
-
-        public async Task StartAsync(CancellationToken cancellationToken) => _running = await start();
-
-        public async Task StopAsync(CancellationToken cancellationToken)
-        {
-            if (_running is not null)
-            {
-                await _running.DisposeAsync();
-            }
-        }
-
-        /// <param name="pattern">The route pattern that matched, without the prefix of its route group.</param>
-        public Task AnswerAsync(HttpContext context, string pattern)
-        {
-            if (_running is not { } running)
-            {
-                return PlainText.WriteAsync(
-                    context,
-                    StatusCodes.Status503ServiceUnavailable,
-                    "the exporter has not started yet; try again in a moment\n"
-                );
-            }
-            var request = context.Request;
-            var path = request.Path.Value!;
-            if (pattern == PagePaths.Status && !path.EndsWith('/'))
-            {
-                // The status page uses relative links, so its URL must end with a slash.
-                context.Response.Redirect($"{request.PathBase}{request.Path}/{request.QueryString}");
-                return Task.CompletedTask;
-            }
-            var rest = request.RouteValues.GetValueOrDefault(PageRouter.Rest) as string ?? "";
-            var own = pattern.Replace($"{{**{PageRouter.Rest}}}", rest, StringComparison.Ordinal).Length;
-            if (own > path.Length || path[^own] != '/')
-            {
-                // ASP.NET Core routing also matches a trailing slash, such as /metrics/. The exporter does not.
-                return PlainText.WriteAsync(context, StatusCodes.Status404NotFound, "there is no such page\n");
-            }
-            request.PathBase = request.PathBase.Add(path[..^own]);
-            request.Path = path[^own..];
-            return running.Site.Find(request.Path).RequestDelegate!(context);
-        }
     }
 }

@@ -5,43 +5,25 @@ namespace ClustermgrExporter.Storage;
 
 /// <summary>Restores <see cref="SavedFaults"/> at startup, and saves them within five seconds of a change.</summary>
 internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry registry, TimeProvider time)
-    : IAsyncDisposable
+    : PeriodicSaver(SaveInterval, time)
 {
     private const int Version = 1;
     private const int MaxBytes = 32 << 20;
     private const string Name = "faults.json";
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(5);
 
-    /// <summary>A hung disk must not block the shutdown.</summary>
-    private static readonly TimeSpan FinalWriteTimeout = TimeSpan.FromSeconds(2);
-
     private readonly Lock _writing = new();
     private byte[] _saved = [];
-    private ITimer? _timer;
 
     /// <summary>Must run before the registry starts its pollers. An unreadable file is never written.</summary>
-    public void Start()
+    protected override bool Restore()
     {
         if (storage.Read(Name, MaxBytes) is { } text)
         {
             registry.Restored = text.Length == 0 ? [] : Parse(text);
-            _timer = time.CreateTimer(_ => Save(), null, SaveInterval, SaveInterval);
+            return true;
         }
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        if (_timer is not null)
-        {
-            await Task.WhenAny(SaveAtEndAsync(_timer), Task.Delay(FinalWriteTimeout));
-        }
-    }
-
-    private async Task SaveAtEndAsync(ITimer timer)
-    {
-        await Task.Yield();
-        await timer.DisposeAsync();
-        Save();
+        return false;
     }
 
     private ImmutableArray<SavedFaults> Parse(byte[] text)
@@ -59,7 +41,7 @@ internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry regist
         }
     }
 
-    private void Save()
+    protected override void Save(bool isFinal)
     {
         // Before the pollers have started, the file is the only copy.
         if (!registry.Clusters.Any() || !storage.TryLock() || !_writing.TryEnter())

@@ -1,6 +1,8 @@
 using ClustermgrExporter.Web.Access;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
@@ -24,26 +26,36 @@ internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
 
     private static readonly TimeSpan HeadersTimeout = TimeSpan.FromSeconds(5);
 
+    private readonly IServer _server = running.Services.GetRequiredService<IServer>();
+    private Task? _stopping;
+
+    public IServiceProvider Services => running.Services;
+
+    public Uri Url => GetUrl(_server);
+
+    public IEnumerable<string> Addresses => GetAddresses(_server);
+
     /// <summary>The first TCP listen address, with the actual port. A wildcard address is shown as localhost.</summary>
-    public Uri Url => new(Addresses.FirstOrDefault(IsTcp, "http://localhost"));
+    public static Uri GetUrl(IServer server) => new(GetAddresses(server).FirstOrDefault(IsTcp, "http://localhost"));
 
     /// <summary>All listen addresses. A Unix socket has the form unix:/path.</summary>
-    public IEnumerable<string> Addresses =>
-        running.Urls.Select(address =>
-            address
-                .Replace("[::]", "localhost", StringComparison.Ordinal)
-                .Replace("0.0.0.0", "localhost", StringComparison.Ordinal)
-                .Replace("http://unix:", "unix:", StringComparison.Ordinal)
-                .Replace("https://unix:", "unix:", StringComparison.Ordinal)
-        );
+    private static IEnumerable<string> GetAddresses(IServer server) =>
+        server
+            .Features.Get<IServerAddressesFeature>()!
+            .Addresses.Select(address =>
+                address
+                    .Replace("[::]", "localhost", StringComparison.Ordinal)
+                    .Replace("0.0.0.0", "localhost", StringComparison.Ordinal)
+                    .Replace("http://unix:", "unix:", StringComparison.Ordinal)
+                    .Replace("https://unix:", "unix:", StringComparison.Ordinal)
+            );
 
     private static bool IsTcp(string address) => address.StartsWith("http", StringComparison.Ordinal);
 
     /// <exception cref="IOException">The address cannot be bound.</exception>
     public static async Task<ExporterServer> StartAsync(
         ServerOptions options,
-        PageRouter site,
-        ExporterTelemetry telemetry,
+        Action<IServiceCollection> addServices,
         AccessGate access,
         int maxConnections,
         ILogger log
@@ -59,22 +71,31 @@ internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
         {
             builder.WebHost.UseKestrelHttpsConfiguration();
         }
+        addServices(builder.Services.AddRoutingCore());
         var app = builder.Build();
-        RequestPipeline.Configure(app, site, telemetry, log, access, options.RoutePrefix);
+        var server = new ExporterServer(app);
         try
         {
+            var (site, telemetry) = (
+                app.Services.GetRequiredService<PageRouter>(),
+                app.Services.GetRequiredService<ExporterTelemetry>()
+            );
+            telemetry.CertificateExpiry = () => access.Config.Tls?.Certificate.TargetCertificate.NotAfter;
+            RequestPipeline.Configure(app, site, telemetry, log, access, options.RoutePrefix);
             await site.WarmUpMetricsAsync();
             await app.StartAsync();
-            return new ExporterServer(app);
+            return server;
         }
         catch
         {
-            await app.DisposeAsync();
+            await server.DisposeAsync();
             throw;
         }
     }
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync() => new(_stopping ??= StopAsync());
+
+    private async Task StopAsync()
     {
         await running.StopAsync();
         await running.DisposeAsync();

@@ -146,20 +146,13 @@ internal sealed partial class MarkdownPage(string file, string telemetryPath, Cl
     private static bool IsServed(string url) => url.StartsWith('#') || PagePaths.Documents.Contains(url.Split('#')[0]);
 
     private static Markup Contents(MarkdownDocument document) =>
-        Markup.From(
-            $"""
-            <nav class="contents" aria-label="Entries"><ul>{document
-                .Descendants<HeadingBlock>()
-                .Where(heading => heading.Level == 2)
-                .Select(heading =>
-                    Markup.From(
-                        $"""<li><a href="#{heading.GetAttributes().Id}">{string.Concat(
-                            heading.Inline!.Descendants<LiteralInline>().Select(text => text.ToString())
-                        )}</a></li> """
-                    )
-                )}</ul></nav>
-            """
-        );
+        new ContentsTemplate
+        {
+            Headings =
+                from heading in document.Descendants<HeadingBlock>()
+                where heading.Level == 2
+                select (heading.GetAttributes().Id, string.Concat(heading.Inline!.Descendants<LiteralInline>())),
+        };
 
     /// <summary>Matches a code block, or inline code with several words. A single word is a term, not a
     /// command.</summary>

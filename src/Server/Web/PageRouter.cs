@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 
@@ -7,13 +8,11 @@ namespace ClustermgrExporter.Web;
 /// to bound the cardinality.</summary>
 internal sealed class PageRouter
 {
-    public const string Rest = "rest";
+    private const string Rest = "rest";
 
-    private readonly Dictionary<string, RouteEndpoint> _pages = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (string Name, RequestDelegate Handler)> _routes = new(StringComparer.Ordinal);
     private readonly ExporterMetrics _exporterPage;
-    private readonly RouteEndpoint _cluster,
-        _unknownApi,
-        _notFound;
+    private readonly ApiEndpoints _api;
 
     /// <param name="reload">Handles POST /-/reload, and returns whether the configuration was valid.</param>
     public PageRouter(
@@ -24,13 +23,13 @@ internal sealed class PageRouter
         Func<Task<bool>> reload
     )
     {
-        var telemetryPath = options.TelemetryPath;
+        var telemetryPath = TelemetryPath = options.TelemetryPath;
         _exporterPage = exporterMetrics;
         var metrics = new MetricsEndpoint(() => registry.Pages, exporterMetrics, whole: true);
         var selected = new ClusterMetricsEndpoint(registry, exporterMetrics, time);
         var status = new StatusPage(registry, telemetryPath, options.PeerUrls, exporterMetrics);
         var lifecycle = new LifecycleEndpoints(options, registry, reload);
-        var api = new ApiEndpoints(registry, telemetryPath, exporterMetrics.Telemetry.Alerting);
+        var api = _api = new ApiEndpoints(registry, telemetryPath, exporterMetrics.Telemetry.Alerting);
         var shards = new ShardForwarder(options.ShardUrl, () => exporterMetrics.Telemetry.Config.Share);
         Add(PagePaths.Status, shards.Wrap(status.ServeAsync));
         foreach (var file in PagePaths.Documents)
@@ -44,7 +43,7 @@ internal sealed class PageRouter
         }
         Add(PagePaths.Healthy, LifecycleEndpoints.HealthyAsync);
         Add(PagePaths.Ready, lifecycle.ReadyAsync);
-        _pages[PagePaths.Reload] = CreateEndpoint(PagePaths.Reload, lifecycle.ReloadAsync);
+        _routes[PagePaths.Reload] = (PagePaths.Reload, lifecycle.ReloadAsync);
         foreach (var path in Assets.Paths)
         {
             Add(path, Assets.ServeAsync, "/assets");
@@ -72,59 +71,91 @@ internal sealed class PageRouter
                     ? selected.ServeMetricsAsync(context)
                     : metrics.InvokeAsync(context)
         );
-        Metrics = _pages[telemetryPath];
-        _cluster = CreateEndpoint($"{ApiEndpoints.Clusters}/NAME", ReadOnly(api.ClusterAsync));
-        _unknownApi = CreateEndpoint("other", ReadOnly(ApiEndpoints.UnknownAsync));
-        _notFound = CreateEndpoint(
-            "other",
-            context =>
-                PlainText.WriteAsync(
-                    context,
-                    StatusCodes.Status404NotFound,
-                    $"no such page; metrics are at {telemetryPath}\n"
-                )
-        );
     }
 
-    public RouteEndpoint Metrics { get; }
+    public string TelemetryPath { get; }
 
-    /// <summary>Returns the route patterns that a host application must map to embed the exporter.</summary>
-    public static IEnumerable<string> Patterns(string telemetryPath) =>
-        [.. PagePaths.All.Append(telemetryPath).Distinct(), .. Assets.Paths, $"{PagePaths.Api}{{**{Rest}}}"];
-
-    public RouteEndpoint Find(PathString requested)
+    public void Map(IEndpointRouteBuilder routes)
     {
-        var path = requested.Value ?? "";
-        return _pages.TryGetValue(path, out var page) ? page
-            : path.StartsWith(ApiEndpoints.Clusters + "/", StringComparison.Ordinal) ? _cluster
-            : path.StartsWith(PagePaths.Api, StringComparison.Ordinal) ? _unknownApi
-            : _notFound;
+        foreach (var (path, (name, handler)) in _routes)
+        {
+            Map(routes, path, name, handler).WithOrder(path == TelemetryPath ? -1 : 0);
+        }
+        Map(
+            routes,
+            $"{ApiEndpoints.Clusters}/",
+            $"{ApiEndpoints.Clusters}/NAME",
+            ReadOnly(_api.ClusterAsync),
+            isPrefix: true
+        );
+        Map(routes, PagePaths.Api, "other", ReadOnly(ApiEndpoints.UnknownAsync), isPrefix: true);
     }
+
+    public void MapFallback(IEndpointRouteBuilder routes) => Map(routes, "/", "other", NotFoundAsync, isPrefix: true);
+
+    /// <param name="name">Becomes the pattern's text, which prometheus-net uses as the label.</param>
+    private IEndpointConventionBuilder Map(
+        IEndpointRouteBuilder routes,
+        string path,
+        string name,
+        RequestDelegate handler,
+        bool isPrefix = false
+    ) =>
+        routes.Map(
+            RoutePatternFactory.Pattern(
+                name,
+                RoutePatternFactory.Parse(isPrefix ? $"{path}{{**{Rest}}}" : path).PathSegments
+            ),
+            context => ServeAsync(context, path, handler)
+        );
+
+    /// <summary>Routing ignores case and a trailing slash, and a route group adds a prefix. Handlers expect none of
+    /// these.</summary>
+    private Task ServeAsync(HttpContext context, string path, RequestDelegate handler)
+    {
+        var request = context.Request;
+        var (requested, own) = (request.Path.Value!, path + request.RouteValues.GetValueOrDefault(Rest));
+        if (own == PagePaths.Status && !requested.EndsWith('/'))
+        {
+            // The status page uses relative links, so its URL must end with a slash.
+            context.Response.Redirect($"{request.PathBase}{request.Path}/{request.QueryString}");
+            return Task.CompletedTask;
+        }
+        if (!requested.EndsWith(own, StringComparison.Ordinal))
+        {
+            return path.StartsWith(PagePaths.Api, StringComparison.Ordinal)
+                ? ApiEndpoints.UnknownAsync(context)
+                : NotFoundAsync(context);
+        }
+        request.PathBase += new PathString(requested[..^own.Length]);
+        request.Path = new(own);
+        return handler(context);
+    }
+
+    private Task NotFoundAsync(HttpContext context) =>
+        PlainText.WriteAsync(context, StatusCodes.Status404NotFound, $"no such page; metrics are at {TelemetryPath}\n");
 
     /// <summary>Runs the scrape handlers once before the server listens. A type initializer that fails for lack of file
     /// descriptors would fail forever, so all must run early. The HEAD requests do not count as scrapes.</summary>
     public async Task WarmUpMetricsAsync()
     {
-        await SendAsync(Metrics, "");
-        await SendAsync(Metrics, "?cluster=none");
-        await SendAsync(_pages[PagePaths.Probe], "");
+        await SendAsync(TelemetryPath, "");
+        await SendAsync(TelemetryPath, "?cluster=none");
+        await SendAsync(PagePaths.Probe, "");
         _exporterPage.Invalidate();
     }
 
-    private static Task SendAsync(RouteEndpoint page, string query)
+    private Task SendAsync(string path, string query)
     {
         var context = new DefaultHttpContext();
         context.Request.Method = HttpMethods.Head;
         context.Request.QueryString = new QueryString(query);
         context.Request.Headers.AcceptEncoding = "gzip";
-        return page.RequestDelegate!(context);
+        return _routes[path].Handler(context);
     }
 
     private void Add(string path, RequestDelegate page, string? name = null) =>
-        _pages[path] = CreateEndpoint(name ?? path, ReadOnly(page));
-
-    private static RouteEndpoint CreateEndpoint(string name, RequestDelegate page) =>
-        new(page, RoutePatternFactory.Pattern(name, []), 0, EndpointMetadataCollection.Empty, name);
+        _routes[path] = (name ?? path, ReadOnly(page));
 
     private static RequestDelegate ReadOnly(RequestDelegate page) =>
         context =>

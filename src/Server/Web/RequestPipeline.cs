@@ -12,7 +12,7 @@ internal static class RequestPipeline
     /// <summary>Adds the middleware and the pages. Scrapes are left out of the request metrics, because the scraper
     /// measures them and they can arrive thousands of times per second.</summary>
     public static void Configure(
-        IApplicationBuilder app,
+        WebApplication app,
         PageRouter site,
         ExporterTelemetry telemetry,
         ILogger log,
@@ -24,10 +24,7 @@ internal static class RequestPipeline
             async (HttpContext context, RequestDelegate next) =>
             {
                 var outside = AnswerOutsidePrefix(context, prefix);
-                if (outside is null)
-                {
-                    context.SetEndpoint(site.Find(context.Request.Path));
-                }
+
                 var started = Stopwatch.GetTimestamp();
                 await access.AnswerAsync(context, outside ?? next);
                 // Rejected requests are measured here, because they never reach the HTTP metrics.
@@ -44,8 +41,9 @@ internal static class RequestPipeline
         {
             app.UseSerilogRequestLogging(options => Describe(options, log));
         }
+        app.UseRouting();
         app.UseWhen(
-            context => !ReferenceEquals(context.GetEndpoint(), site.Metrics),
+            context => context.Request.Path.Value != site.TelemetryPath,
             measured =>
                 measured
                     .UseHttpMetrics(options =>
@@ -71,7 +69,8 @@ internal static class RequestPipeline
                         }
                     )
         );
-        app.Run(static context => context.GetEndpoint()!.RequestDelegate!(context));
+        site.Map(app);
+        site.MapFallback(app);
     }
 
     /// <summary>Configures the request log. Client-supplied text is truncated and sanitized.</summary>

@@ -67,7 +67,7 @@ internal sealed class StatusPage(
             Links = LinkList.Render(registry.Links, peers, incident?.Cluster),
             Main = incident is null
                 ? Markup.From($"""<h1 tabindex="-1">{PageMessages.NoSuchIncident}</h1>""")
-                : PastIncidents.RenderOne(incident),
+                : new PostMortemTemplate { Incident = incident },
             Status = incident is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
             Refresh = new(null, registry.Interval),
         };
@@ -113,21 +113,17 @@ internal sealed class StatusPage(
     private HtmlPage CreateUnknownPage(ImmutableArray<ClusterPoller> clusters, string requested)
     {
         var nearest = WordSuggestion.Find(requested, clusters.Select(poller => poller.Cluster.Name));
-        var hint = nearest is null
-            ? null
-            : Markup.From($"""<a href="?cluster={Uri.EscapeDataString(nearest)}">{nearest}</a>""");
+
         return new(telemetryPath)
         {
             Title = PageMessages.NoSuchCluster,
             Links = LinkList.Render(registry.Links, peers, null),
-            Main = Markup.From(
-                $"""
-                <p class="up"><a href="./">{PageMessages.AllClusters}</a></p>
-                <h1 tabindex="-1">{PageMessages.ClusterNotConfigured(Quoted.From(requested))}</h1>
-                {(hint is null ? null : Markup.From($"<p>{PageMessages.DidYouMean(hint)}</p>"))}
-                {(peers.IsEmpty ? null : Elsewhere(requested))}
-                """
-            ),
+            Main = new UnknownClusterTemplate
+            {
+                Name = requested,
+                Nearest = nearest,
+                Elsewhere = peers.IsEmpty ? null : Elsewhere(requested),
+            },
             Status = StatusCodes.Status404NotFound,
             Refresh = new(null, registry.Interval),
         };

@@ -27,14 +27,14 @@ public sealed class RuleMonitorTests : IDisposable
         var config = new ExporterConfig { Clusters = [] };
         var registry = new ClusterRegistry((_, _) => new HttpClientHandler(), _time, _log.Logger);
         var telemetry = new ExporterTelemetry(ReadConfig, () => null);
-        await using var monitor = new RuleMonitor(
+        using var monitor = new RuleMonitor(
             config,
             new(registry, new ExporterMetrics(telemetry, _time), telemetry, new NameResolver(), _time, _log.Logger),
             null
         );
         await monitor.Prepare(config, new AlertingConfig { Alertmanagers = [], HeartbeatUrl = receiver.Url })();
         _fault = "no state";
-        monitor.Start();
+        await monitor.StartAsync(Ct);
 
         await AdvanceUntilAsync(() => !_log.Lines.IsEmpty);
         Assert.Equal("no state", telemetry.Alerting.Failure);

@@ -272,7 +272,7 @@ public sealed class ServeFlagsTests
     [Fact]
     public void TelemetryPathMayNotCollideWithReservedPaths() =>
         Assert.All(
-            PageRouter.Patterns(TelemetryPath.Default).Where(path => !path.Contains('{', StringComparison.Ordinal)),
+            PagePaths.All.Append(TelemetryPath.Default).Concat(Assets.Paths),
             path =>
                 Assert.Equal(
                     path

@@ -57,8 +57,8 @@ internal sealed class RecordedCluster : IDisposable
 
     public async Task RestartAsync(int seconds, string meanwhile = "")
     {
-        await _files.DisposeAsync();
-        await _faults.DisposeAsync();
+        await _files.StopAsync(CancellationToken.None);
+        await _faults.StopAsync(CancellationToken.None);
         _storage.Dispose();
         var stopped = Polled.Registry.StopAsync();
         Run(0, meanwhile);

@@ -4,6 +4,7 @@ using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Access;
+using Microsoft.Extensions.DependencyInjection;
 using Serilog.Core;
 using Serilog.Events;
 
@@ -36,8 +37,7 @@ public sealed class SignalTests
 
         await using var server = await ExporterServer.StartAsync(
             options,
-            site,
-            telemetry,
+            services => services.AddSingleton(site).AddSingleton(telemetry),
             new AccessGate(WebConfig.None, healthWithoutAuth: false),
             DescriptorBudget.MaxScrapes,
             log

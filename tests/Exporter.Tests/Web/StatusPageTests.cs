@@ -1,3 +1,4 @@
+using ClustermgrExporter.Web.Html;
 using System.Text.Encodings.Web;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrSimulator.Storage;
@@ -70,7 +71,7 @@ public sealed partial class StatusPageTests
         Assert.Equal(Line, Assert.Single(report.FindTable("findings")!.Rows).Cells[^1].Text);
         Assert.Contains(
             $"<summary>{Line}</summary>",
-            $"{ClustermgrExporter.Web.Html.IncidentView.Render(page, null)}",
+            Markup.FromTemplate(new IncidentsTemplate { Status = page, Last = null }).ToString(),
             StringComparison.Ordinal
         );
     }
@@ -197,13 +198,10 @@ public sealed partial class StatusPageTests
             return cluster;
         });
         site.Polled.Run(300);
-        GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/page/detail.html", MainOf(await site.TextAsync("/")));
+        AssertGolden("detail", await site.TextAsync("/"));
 
         await using var list = await StatusSite.StartAsync("prod", Hostile);
-        GoldenFile.AssertMatches(
-            "tests/Exporter.Tests/Golden/page/list.html",
-            MainOf(await list.TextAsync("/?q=prod"))
-        );
+        AssertGolden("list", await list.TextAsync("/?q=prod"));
     }
 
     [Fact]
@@ -600,7 +598,10 @@ public sealed partial class StatusPageTests
         Assert.Equal(HttpStatusCode.NotModified, again.StatusCode);
     }
 
-    private static string MainOf(string page) => Regex.Match(page, "<main.*</main>\n", RegexOptions.Singleline).Value;
+    private static string MainOf(string page) => Regex.Match(page, "<main.*</main>", RegexOptions.Singleline).Value;
+
+/// <summary>Ignores white space next to a tag. A rewritten file has a line for each block.</summary>
+private static void AssertGolden(string name, string page) => GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/page/{name}.html", Regex.Replace(MainOf(page), "</(div|p|tr|li|main)>", "$0\n"), html => Regex.Replace(html, @"\s+(?=<)|(?<=>)\s+", ""));
 
     private const string HostileDisks = """
         {"disks":[{"cluster_id":1,"idc":"<img src=x>","rack":"</table><script>","host":"http://<b>","path":"/<img onerror=alert(1)>\"","status":2,

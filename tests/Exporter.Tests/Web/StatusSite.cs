@@ -3,6 +3,7 @@ using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Access;
+using Microsoft.Extensions.DependencyInjection;
 using Serilog.Core;
 
 namespace ClustermgrExporter.Tests.Web;
@@ -98,8 +99,7 @@ internal sealed class StatusSite : IAsyncDisposable
         return new StatusSite(
             await ExporterServer.StartAsync(
                 options,
-                site,
-                telemetry,
+                services => services.AddSingleton(site).AddSingleton(telemetry),
                 access ?? new AccessGate(WebConfig.None, healthWithoutAuth: false),
                 options.MaxConnections ?? DescriptorBudget.MaxScrapes,
                 log ?? Logger.None

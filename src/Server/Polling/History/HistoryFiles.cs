@@ -22,7 +22,7 @@ internal sealed record HistoryLine(int Version, IncidentRecord? Incident = null,
 /// <summary>Saves the incident archive in the background and restores it at startup. Finished incidents rarely change,
 /// so they are in a separate file from the state that changes every minute.</summary>
 internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive archive, TimeProvider time, ILogger log)
-    : IAsyncDisposable
+    : PeriodicSaver(CheckInterval, time)
 {
     public const int Version = 1;
 
@@ -34,9 +34,6 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10),
         SaveInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>A hung disk must not block the shutdown.</summary>
-    private static readonly TimeSpan FinalWriteTimeout = TimeSpan.FromSeconds(2);
-
     private readonly Lock _writing = new();
 
     /// <summary>The corrupt or unknown-version lines of each file, which are written back unchanged. A file must not be
@@ -45,34 +42,17 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
 
     private ImmutableArray<ArchivedIncident> _saved = [];
     private (long At, DateTimeOffset Change) _savedCurrent;
-    private ITimer? _timer;
 
-    /// <summary>Restores the archive, then saves it periodically whenever this process holds the directory
-    /// lock.</summary>
-    public void Start()
+    /// <summary>The archive is saved only while this process holds the directory lock.</summary>
+    protected override bool Restore()
     {
         var isLocked = storage.TryLock();
         Load(FinishedFile, isLocked);
         Load(CurrentFile, isLocked).ForEach(archive.Restore);
-        _timer = time.CreateTimer(_ => Save(isFinal: false), null, CheckInterval, CheckInterval);
+        return true;
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        if (_timer is not null)
-        {
-            await Task.WhenAny(SaveAtEndAsync(_timer), Task.Delay(FinalWriteTimeout));
-        }
-    }
-
-    private async Task SaveAtEndAsync(ITimer timer)
-    {
-        await Task.Yield();
-        await timer.DisposeAsync();
-        Save(isFinal: true);
-    }
-
-    private void Save(bool isFinal)
+    protected override void Save(bool isFinal)
     {
         if (!storage.TryLock() || !_writing.TryEnter())
         {
@@ -89,7 +69,7 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
             // Read open incidents before finished ones, so that an incident that ends meanwhile is not lost.
             var change = archive.Recorders.Select(recorder => recorder.ChangedAt).DefaultIfEmpty().Max();
             var isDue =
-                isFinal || change != _savedCurrent.Change || time.GetElapsedTime(_savedCurrent.At) >= SaveInterval;
+                isFinal || change != _savedCurrent.Change || Time.GetElapsedTime(_savedCurrent.At) >= SaveInterval;
             var clusters = isDue ? archive.Recorders.Select(recorder => recorder.Save()).ToList() : null;
             var finished = archive.Finished;
             if (finished != _saved && TryWrite(FinishedFile, finished.Select(incident => incident.Line)))
@@ -103,7 +83,7 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
                 .Concat(finished.Except(_saved).Select(incident => incident.Line));
             if (lines is not null && TryWrite(CurrentFile, lines))
             {
-                _savedCurrent = (time.GetTimestamp(), change);
+                _savedCurrent = (Time.GetTimestamp(), change);
             }
         }
         finally

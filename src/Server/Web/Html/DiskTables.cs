@@ -36,7 +36,7 @@ internal static class DiskTables
             HtmlText.Count(health.Count(DiskHealth.Ok)),
             HtmlText.Count(health.Count(DiskHealth.Unmeasured))
         );
-        return Markup.From($"""<div data-key="health">{rows}<p class="none">{counts}</p></div>""");
+        return Table.WithNote("health", rows, counts);
     }
 
     public static Markup? Progress(ClusterAnalysis analysis) =>
@@ -58,13 +58,10 @@ internal static class DiskTables
         var caption = disks.Truncated
             ? PageMessages.FirstDisks(HtmlText.Count(disks.Disks.Length))
             : PageMessages.DisksThatAreNotNormal;
-        return Markup.From(
-            $"""
-            <div data-key="list">{Table.Render(
-                caption,
-                DiskReports.NotNormal(snapshot)
-            )}<p class="none">{PageMessages.Updated(TimeText.Ago(read))}</p></div>
-            """
+        return Table.WithNote(
+            "list",
+            Table.Render(caption, DiskReports.NotNormal(snapshot)),
+            PageMessages.Updated(TimeText.Ago(read))
         );
     }
 
@@ -85,22 +82,12 @@ internal static class DiskTables
 
         IdcReserve? FindReserve(IdcReading idc) =>
             type == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null;
-        return Markup.From(
-            $"""
-            <table class="idcs" data-key="{type}"><caption>{title}</caption>
-            <thead class="spoken"><tr><th scope="col">IDC</th><th scope="col">{PageMessages.Disks}</th></tr></thead>
-            <tbody>{space.Idcs.Select(idc =>
-                Markup.From(
-                    $"""
-                    <tr data-key="{idc.Idc}"><th scope="row">{idc.Idc}</th><td>{Bars(idc)}
-                    <p class="legend">{RenderAsText(idc, FindReserve(idc))}</p></td></tr>
-
-                    """
-                )
-            )}</tbody></table>
-
-            """
-        );
+        return new IdcsTemplate
+        {
+            NodeType = type,
+            Caption = title,
+            Rows = space.Idcs.Select(idc => (idc.Idc, Bars(idc), RenderAsText(idc, FindReserve(idc)))),
+        };
     }
 
     private static Markup? Bars(IdcReading idc)

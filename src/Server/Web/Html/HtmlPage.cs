@@ -35,71 +35,26 @@ internal sealed class HtmlPage(string telemetryPath)
         context.Response.Headers.ContentSecurityPolicy = Policy;
         context.Response.Headers["Referrer-Policy"] = "no-referrer";
         var language = Language ?? Language.Negotiate(context);
-        var html = Render(language.Code, Language is null ? language.RenderSwitch(context.Request) : null)
-            .Render(language);
+        Markup layout = new LayoutTemplate
+        {
+            Document = this,
+            LanguageCode = language.Code,
+            LanguageSwitch = Language is null ? language.RenderSwitch(context.Request) : null,
+            TelemetryPath = telemetryPath,
+        };
+        var html = layout.Render(language);
 
         return new StaticResponse("text/html; charset=utf-8", Encoding.UTF8.GetBytes(html))
         {
             Status = Status,
         }.WriteAsync(context);
     }
-
-    private string Icon => Level is { } level ? $"icon-{VerdictText.GetCssClass(level)}.svg" : "icon.svg";
-
-    private Markup Render(string language, Markup? other) =>
-        Markup.From(
-            $"""
-            <!doctype html>
-            <html lang="{language}">
-            <head>
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>{Title} · clustermgr-exporter</title>
-            <link rel="icon" href="assets/{Icon}" type="image/svg+xml">
-            <link rel="stylesheet" href="assets/status.css">
-            <script type="module" src="assets/{Script}"></script>
-            {(Refresh is null ? null : PageRefresh.WithoutScript)}</head>
-            <body>
-            <header>
-            <a class="skip" href="#status">{PageMessages.SkipToTheContent}</a>
-            <p><a href="./">clustermgr-exporter</a> {BuildVersion.Current.Version}</p>
-            <nav aria-label="Pages"><ul>
-            <li><a href="./">{PageMessages.Clusters}</a></li>
-            <li><a href="runbooks">{PageMessages.Runbooks}</a></li>
-            <li><a href="alerting.md">{PageMessages.Alerting}</a></li>
-            <li><a href="metrics.md">{PageMessages.Reference}</a></li>
-            <li><a href=".{telemetryPath}">{PageMessages.Metrics}</a></li>
-            <li><a href="api/v1/openapi.yaml">API</a></li>
-            {Links}{other}</ul></nav>
-            {(Refresh is null ? null : PageRefresh.Freshness)}
-            </header>
-            {(Refresh is null ? null : PageRefresh.Banner)}
-            <main id="status"{Markup.Class(Class)}{Refresh?.Attributes}>
-            {Main}
-            </main>
-            <p class="spoken" role="status"></p>
-            </body>
-            </html>
-
-            """
-        );
 }
 
 /// <summary>The auto-refresh settings of a page. Without JavaScript, a meta tag reloads the page instead.</summary>
 /// <param name="At">The time of the data on the page; null if the page shows no polled data.</param>
 internal sealed record PageRefresh(DateTimeOffset? At, TimeSpan Interval)
 {
-    public static readonly Markup WithoutScript = Markup.FromHtml(
-        "<noscript><meta http-equiv=\"refresh\" content=\"10\"></noscript>\n"
-    );
-
-    public static readonly Markup Freshness = Markup.FromHtml("""<p class="freshness"></p>""");
-
-    /// <summary>A hidden banner that connection.js shows when the page can no longer be refreshed.</summary>
-    public static readonly Markup Banner = Markup.FromHtml(
-        """<aside class="lost" aria-label="Connection" hidden></aside>"""
-    );
-
     public Markup Attributes =>
         Markup.From(
             $"""

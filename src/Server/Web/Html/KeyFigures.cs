@@ -20,26 +20,24 @@ internal static class KeyFigures
             reads,
             ok => Markup.FromText(ok ? Message.ForState("ok") : PageMessages.Failing)
         );
-        return Markup.From(
-            $"""
-            <dl class="essentials" data-key="essentials">
-            {Clients(PageMessages.ClientsCanWrite, analysis, analysis.Clients.Writes)}{(
-                analysis.Clients.Reads is { } answer ? Clients(PageMessages.ClientsCanRead, analysis, answer) : null
-            )}
-            {Requests(analysis.Clients.Requests)}{Leader(analysis.Raft.DescribeLeader())}
-            {Tile(PageMessages.MembersUp, Markup.FromText(PageMessages.PartOf(up, members)), null, up < members)}
-            {Margin(analysis)}
-            {Tile(PageMessages.QuorumReads, quorum, null, reads == false)}
-            {Tile(
+        return Markup.Join([
+            Clients(PageMessages.ClientsCanWrite, analysis, analysis.Clients.Writes),
+            analysis.Clients.Reads is { } answer ? Clients(PageMessages.ClientsCanRead, analysis, answer) : null,
+            Requests(analysis.Clients.Requests),
+            Leader(analysis.Raft.DescribeLeader()),
+            Tile(PageMessages.MembersUp, Markup.FromText(PageMessages.PartOf(up, members)), null, up < members),
+            Margin(analysis),
+            Tile(PageMessages.QuorumReads, quorum, null, reads == false),
+            Tile(
                 PageMessages.BrokenDisks,
                 HtmlText.Count(broken),
                 silent is null ? null : PageMessages.ExpiredDisks(HtmlText.Count(silent)),
-                broken > 0, highlightDetail: silent > 0)}
-            {Switches(analysis.Snapshot)}
-            {Writable(analysis, samples)}
-            </dl>
-            """
-        );
+                broken > 0,
+                highlightDetail: silent > 0
+            ),
+            Switches(analysis.Snapshot),
+            Writable(analysis, samples),
+        ]);
     }
 
     /// <summary>Whether the cluster cannot tolerate another member failure. That is normal with a single

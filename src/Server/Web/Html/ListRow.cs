@@ -90,46 +90,24 @@ internal static class ListRow
     public static IEnumerable<string> GetHiddenText(ClusterPage page) =>
         page.Snapshot.Members.Select(member => member.Name).Concat(Texts(page.Alerts)).Except(GetVisibleText(page));
 
-    public static Markup Render(ClusterPage page, ImmutableArray<string> words)
-    {
-        var name = page.Snapshot.Cluster;
-        var level = VerdictText.GetCssClass(VerdictText.GetLevel(page));
-        var announcedLevel = page.Snapshot.PolledOnce ? level : "";
-        return Markup.From(
-            $"""
-            <tr role="row" class="{level}" data-key="{name}" data-verdict="{announcedLevel}">{Table.Cells(
-                TableColumns,
-                Cells(page, words)
-            )}</tr>
-
-            """
-        );
-    }
+    public static Markup Render(ClusterPage page, ImmutableArray<string> words) =>
+        Table.Cells(TableColumns, Cells(page, words));
 
     private static Markup?[] Cells(ClusterPage page, ImmutableArray<string> words)
     {
         var analysis = page.Analysis;
         var name = page.Snapshot.Cluster;
         var (up, members) = analysis.Raft.CountMembers();
-        var more = GetOtherIncidents(page);
-        var further =
-            more.Length == 0
-                ? null
-                : Markup.From(
-                    $"""
-                    <ul class="findings">{more.Select(incident => Markup.From($"<li>{incident.Headline}</li>"))}{(
-                        page.Incidents.Length - 1 - more.Length is > 0 and var rest
-                            ? Markup.From($"<li>{PageMessages.MoreIncidents(rest)}</li>")
-                            : null
-                    )}</ul>
-                    """
-                );
+
         return
         [
             Markup.From($"""<a href="?cluster={Uri.EscapeDataString(name)}">{name}</a>{RenderLabels(page.Snapshot)}"""),
-            Markup.From(
-                $"""{VerdictText.Render(page)}{further}<small class="match">{DescribeMatch(page, words)}</small>"""
-            ),
+            new ListStatusTemplate
+            {
+                Status = page,
+                Others = GetOtherIncidents(page),
+                Match = DescribeMatch(page, words),
+            },
             HtmlText.Highlight(
                 analysis.Clients.Writes?.Obstacle is not null,
                 HtmlText.OrUnknown(analysis.Clients.Writes?.Word)

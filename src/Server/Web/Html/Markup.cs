@@ -4,14 +4,15 @@ using System.Text.Unicode;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Builds HTML from interpolated strings. Literal parts are trusted; interpolated values are escaped unless
+/// <summary>HTML from a template, or an inline fragment from an interpolated string.
+/// Literal parts are trusted; interpolated values are escaped unless
 /// they are Markup. Messages are translated later, when the language of the request is known.</summary>
 internal sealed class Markup
 {
     private static readonly HtmlEncoder FormatEncoder = HtmlEncoder.Create(UnicodeRanges.All);
 
     private readonly StringBuilder _html = new();
-    private readonly List<(int Position, Message Message)> _messages = [];
+    private readonly List<(int Position, object Value)> _deferred = [];
 
     public static Markup From(AppendInterpolatedStringHandler html) => html.Markup;
 
@@ -20,6 +21,13 @@ internal sealed class Markup
     {
         var markup = new Markup();
         markup._html.Append(html);
+        return markup;
+    }
+
+    public static Markup FromTemplate(Template template)
+    {
+        var markup = new Markup();
+        markup._deferred.Add((0, template));
         return markup;
     }
 
@@ -32,7 +40,7 @@ internal sealed class Markup
         var markup = new Markup();
         foreach (var part in parts.OfType<Markup>())
         {
-            if (markup._html.Length + markup._messages.Count > 0)
+            if (markup._html.Length + markup._deferred.Count > 0)
             {
                 markup._html.Append(HtmlEncoder.Default.Encode(separator));
             }
@@ -48,7 +56,7 @@ internal sealed class Markup
     {
         if (part is not null)
         {
-            _messages.AddRange(part._messages.Select(entry => (_html.Length + entry.Position, entry.Message)));
+            _deferred.AddRange(part._deferred.Select(entry => (_html.Length + entry.Position, entry.Value)));
             _html.Append(part._html);
         }
     }
@@ -56,9 +64,17 @@ internal sealed class Markup
     public string Render(Language language)
     {
         var (html, page, from) = (_html.ToString(), new StringBuilder(), 0);
-        foreach (var (position, message) in _messages)
+        foreach (var (position, value) in _deferred)
         {
-            page.Append(html, from, position - from).Append(Render(message, language));
+            page.Append(html, from, position - from);
+            if (value is Template template)
+            {
+                template.Render(page, language);
+            }
+            else
+            {
+                page.Append(Render(value, language));
+            }
             from = position;
         }
         return page.Append(html, from, html.Length - from).ToString();
@@ -94,7 +110,7 @@ internal sealed class Markup
 
         public void AppendFormatted(Markup?[] parts) => Markup.Add(Join(parts));
 
-        public void AppendFormatted(Message text) => Markup._messages.Add((Markup._html.Length, text));
+        public void AppendFormatted(Message text) => Markup._deferred.Add((Markup._html.Length, text));
 
         public void AppendFormatted(string? text) => Markup._html.Append(HtmlEncoder.Default.Encode(text ?? ""));
 

@@ -24,23 +24,12 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
     public Markup Render()
     {
         var values = lines.SelectMany(GetValues).ToList();
-        var caption = lines.Select(line =>
-            Markup.From(
-                $"""
-                <span class="latest {line.Class}" data-key="{line.Name.ToString()}">{(
-                    lines.Length > 1 ? Markup.From($"{line.Name} ") : null
-                )}<b>{FormatLatest(line)}</b></span>
-                """
-            )
-        );
-        return Markup.From(
-            $"""
-            <figure class="plot" data-key="{title.ToString()}"><figcaption><span>{title}</span>{caption}</figcaption>{(
-                values.Count == 0 ? Markup.From($"""<p class="none">{PageMessages.NoRecentData}</p>""") : Frame(values)
-            )}</figure>
-
-            """
-        );
+        return new PlotTemplate
+        {
+            Title = title,
+            Latest = [.. lines.Select(line => (line, FormatLatest(line)))],
+            Frame = values.Count == 0 ? null : Frame(values),
+        };
     }
 
     private Markup Frame(List<double> values)
@@ -56,20 +45,14 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
             : "values flat";
         var span = FormatSpan(TimeSpan.FromSeconds(Math.Round((to - from).TotalSeconds)));
         var description = $"{title} over the last {span}: {string.Join("; ", lines.Select(Describe))}";
-        var lower = max > min ? Markup.From($"<span>{Format(min)}</span>") : null;
-        return Markup.From(
-            $"""
-            <div class="frame">
-            <div class="{place}" aria-hidden="true"><span>{Format(max)}</span>{lower}</div>
-            <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{description}">
-            {lines.Select(line => Line(line, Place))}
-            </svg>
-            <div class="times" aria-hidden="true"><span>{PageMessages.Ago(
-                span
-            )}</span><span>{PageMessages.Now}</span></div>
-            </div>
-            """
-        );
+        return new PlotFrameTemplate
+        {
+            AxisClass = place,
+            Axis = max > min ? [Format(max), Format(min)] : [Format(max)],
+            Description = description,
+            Lines = lines.Select(line => Line(line, Place)),
+            Span = span,
+        };
 
         (string X, string Y) Place(DateTimeOffset at, double value)
         {
@@ -103,7 +86,10 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
     }
 
     /// <summary>Draws a line, with a dot at the start of each segment so that isolated samples are visible.</summary>
-    private Markup Line(PlotLine line, Func<DateTimeOffset, double, (string X, string Y)> place)
+    private (string Class, string Path, string Dots) Line(
+        PlotLine line,
+        Func<DateTimeOffset, double, (string X, string Y)> place
+    )
     {
         var path = new StringBuilder();
         var dots = new StringBuilder();
@@ -126,11 +112,6 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
             }
             before = value is null ? null : at;
         }
-        return Markup.From(
-            $"""
-            <path class="line {line.Class}" d="{path.ToString()}"></path>
-            <path class="line dots {line.Class}" d="{dots.ToString()}"></path>
-            """
-        );
+        return (line.Class, path.ToString(), dots.ToString());
     }
 }

@@ -37,7 +37,7 @@ internal static class SpacePlots
     {
         // Writable space is shown relative to the capacity for user data, which excludes parity.
         var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis.Storage) : space.Total;
-        (Message Name, long? Bytes, string Class, bool Always)[] figures =
+        (Message Name, long? Bytes, string Class, bool Always)[] rows =
         [
             (PageMessages.UsedSpace, space.Used, "strong", true),
             (PageMessages.FreeSpace, space.Free, "calm", true),
@@ -46,34 +46,13 @@ internal static class SpacePlots
             (Message.ForState("reserved"), space.Reserved, "calm", false),
         ];
         var total = space.Total!.Value;
-        return Markup.From(
-            $"""
-            <dl class="gauge" data-key="{type}"><div><dt>{(
-                named ? PageMessages.TotalOf(type) : PageMessages.TotalSpace
-            )}</dt><dd><span class="num">{HtmlText.Bytes(total)}</span></dd></div>{figures
-                .Where(figure => figure.Always || figure.Bytes > 0)
-                .Select(figure =>
-                    Figure(figure.Name, figure.Bytes, figure.Class == "data" ? fillable ?? 0 : total, figure.Class)
-                )}</dl>
-
-            """
-        );
-    }
-
-    private static Markup Figure(Message name, long? bytes, long total, string className)
-    {
-        var (bar, share) =
-            bytes is { } known && total > 0
-                ? (
-                    Bar.Render("bar", ((double)known / total, className)),
-                    Markup.From($"""<small class="num">{HtmlText.Percent(known, total)}</small>""")
-                )
-                : (null, null);
-        return Markup.From(
-            $"""
-            <div data-key="{name.ToString()}"><dt>{name}</dt>
-            <dd>{bar}<span class="num">{HtmlText.Bytes(bytes)}</span>{share}</dd></div>
-            """
-        );
+        return new SpaceTemplate
+        {
+            NodeType = type,
+            Title = named ? PageMessages.TotalOf(type) : PageMessages.TotalSpace,
+            Total = total,
+            Rows = rows.Where(row => row.Always || row.Bytes > 0)
+                .Select(row => (row.Name, row.Bytes, row.Class == "data" ? fillable ?? 0 : total, row.Class)),
+        };
     }
 }

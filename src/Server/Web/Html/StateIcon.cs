@@ -70,12 +70,9 @@ internal static class VerdictText
     public static Markup Render(ClusterPage page)
     {
         var level = GetLevel(page);
+        var words = page.Incidents is [var worst, ..] ? worst.Headline : page.VerdictMessage;
         return Markup.From(
-            $"""
-            <span class="verdict {GetCssClass(level)}">{StateIcon.GetIcon(level)}<span>{(
-                page.Incidents is [var worst, ..] ? worst.Headline : page.VerdictMessage
-            )}</span></span>
-            """
+            $"""<span class="verdict {GetCssClass(level)}">{StateIcon.GetIcon(level)}<span>{words}</span></span>"""
         );
     }
 }

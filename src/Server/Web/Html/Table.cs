@@ -5,26 +5,11 @@ namespace ClustermgrExporter.Web.Html;
 internal static class Table
 {
     public static Markup Render(Message caption, ReportTable table) =>
-        Markup.From(
-            $"""
-            <table class="cards" role="table"><caption>{caption}</caption>
-            <thead role="rowgroup"><tr role="row">{table.Columns.Select(column =>
-                Markup.From($"""<th scope="col" role="columnheader"{Class(column)}>{column.Label}</th>""")
-            )}</tr></thead>
-            <tbody role="rowgroup">{table.Rows.Select(row =>
-                Markup.From(
-                    $"""
-                    <tr role="row"{Markup.Class(row.Class)} data-key="{row.Key}">{Cells(
-                        table.Columns,
-                        row.Cells.Select(Render)
-                    )}</tr>
+        new TableTemplate { Caption = caption, Data = table };
 
-                    """
-                )
-            )}</tbody></table>
-
-            """
-        );
+    /// <param name="key">Identifies the element for morph.js.</param>
+    public static Markup WithNote(string key, Markup? table, Message note) =>
+        Markup.From($"""<div data-key="{key}">{table}<p class="none">{note}</p></div>""");
 
     public static Markup Cells(ImmutableArray<ReportColumn> columns, IEnumerable<Markup?> cells) =>
         Markup.Join(
@@ -38,6 +23,6 @@ internal static class Table
 
     public static Markup? Class(ReportColumn column) => Markup.Class(column.IsNumeric ? "num" : "");
 
-    private static Markup Render(ReportCell cell) =>
+    public static Markup Render(ReportCell cell) =>
         cell.Html ?? (cell.Text == ReportCell.Unknown ? HtmlText.Unknown : Markup.FromText(cell.Text));
 }

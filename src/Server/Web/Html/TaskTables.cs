@@ -10,17 +10,11 @@ internal static class TaskTables
         var unknown = switches
             .Where(entry => TaskSwitches.GetState(entry.Key, entry.Reading) == SwitchState.Unknown)
             .ToList();
+        var keys = Markup.Join(unknown.Select(entry => Markup.From($"<code>{entry.Key}</code>")), ", ");
         var rest =
             unknown.Count == 0
                 ? null
-                : Markup.From(
-                    $"""
-                <p class="none" data-key="unknown">{PageMessages.SwitchesUnknown} {Markup.Join(
-                    unknown.Select(entry => Markup.From($"<code>{entry.Key}</code>")),
-                    ", "
-                )}.</p>
-                """
-                );
+                : Markup.From($"""<p class="none" data-key="unknown">{PageMessages.SwitchesUnknown} {keys}.</p>""");
         var known = TaskReports.Switches(snapshot, switches.Except(unknown));
         return known.Rows.IsEmpty
             ? rest ?? Markup.From($"""<p class="none">{PageMessages.SwitchesNotRead}</p>""")
@@ -40,17 +34,16 @@ internal static class TaskTables
         : snapshot.Services.IsNoneRegistered ? PageMessages.NoService(TimeText.Ago(read))
         : PageMessages.ServicesStale(TimeText.Ago(read));
 
-    private static Markup? Scheduler(ClusterSnapshot snapshot) =>
-        snapshot.Settings.SchedulerInterval == TimeSpan.Zero
+    private static Markup? Scheduler(ClusterSnapshot snapshot)
+    {
+        var state = HtmlText.Highlight(
+            snapshot.Scheduler.LeaderAnswers is false,
+            Markup.FromText(snapshot.Scheduler.Describe())
+        );
+        return snapshot.Settings.SchedulerInterval == TimeSpan.Zero
             ? null
-            : Markup.From(
-                $"""
-                <p data-key="scheduler">Scheduler: {HtmlText.Highlight(
-                    snapshot.Scheduler.LeaderAnswers is false,
-                    Markup.FromText(snapshot.Scheduler.Describe())
-                )}.</p>
-                """
-            );
+            : Markup.From($"""<p data-key="scheduler">Scheduler: {state}.</p>""");
+    }
 
     public static Markup Volumes(VolumeReading? volumes)
     {
@@ -58,7 +51,7 @@ internal static class TaskTables
         {
             return HtmlText.Note(PageMessages.VolumesNeedLeader, "volumes");
         }
-        (Message Name, long? Count)[] figures =
+        (Message Name, long? Count)[] counts =
         [
             (PageMessages.VolumesRegistered, volumes.Total),
             (PageMessages.VolumesAllocatable, volumes.Allocatable),
@@ -67,16 +60,6 @@ internal static class TaskTables
             (PageMessages.VolumesLocked, volumes.Locked),
             (PageMessages.VolumesUnlocking, volumes.Unlocking),
         ];
-        return Markup.From(
-            $"""
-            <dl class="figures" data-key="volumes">{figures.Select(figure =>
-                Markup.From(
-                    $"""
-                    <div><dt>{figure.Name}</dt><dd class="num">{HtmlText.Count(figure.Count)}</dd></div>
-                    """
-                )
-            )}</dl>
-            """
-        );
+        return new VolumesTemplate { Counts = counts };
     }
 }

@@ -15,13 +15,10 @@ internal static class VolumeScanTable
             return HtmlText.Note(PageMessages.VolumesWhole(all, at), "scan");
         }
         var worst = string.Join(", ", scan.Worst.Take(5).Select(volume => volume.Id));
-        return Markup.From(
-            $"""
-            <div data-key="scan">{Table.Render(
-                PageMessages.ScanCaption,
-                DiskReports.Volumes(scan)
-            )}<p class="none">{PageMessages.VolumesDegraded(HtmlText.Count(scan.Degraded), all, at, worst)}</p></div>
-            """
+        return Table.WithNote(
+            "scan",
+            Table.Render(PageMessages.ScanCaption, DiskReports.Volumes(scan)),
+            PageMessages.VolumesDegraded(HtmlText.Count(scan.Degraded), all, at, worst)
         );
     }
 }
