@@ -105,6 +105,7 @@ calculate() (
 #   install_programs PROGRAM_OR_FILE=PACKAGE…
 install_programs() {
   local missing=() entry
+  export CLUSTERMGR_TEST_PROGRAMS=required # from now on, a test that lacks a program fails instead of skipping
   for entry in "$@"; do
     command -v "${entry%%=*}" >/dev/null || [ -e "${entry%%=*}" ] || missing+=("${entry#*=}")
   done
@@ -137,6 +138,14 @@ install_kubernetes_tools() {
     return 1
   fi
   micromamba create -y -q -p "$prefix" -c conda-forge kubernetes-helm=4 kubernetes-client=1.34 kubernetes-server=1.34 etcd
+}
+
+# Builds the end-to-end tests and the native program, which these tests must then use.
+build_native() {
+  export CLUSTERMGR_TEST_SHIPPED=1
+  install_programs clang=clang /usr/include/zlib.h=zlib1g-dev &&
+    "${short_lived[@]}" dotnet build tests/Exporter.EndToEnd -c Release -p:RunAnalyzers=false -v minimal &&
+    "${short_lived[@]}" dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter -v quiet
 }
 
 # Checks the line breaks of C# with csharpier, and the length of comments, which csharpier ignores. The build enforces

@@ -17,13 +17,10 @@ mutation_tests() {
   return $ended
 }
 
-check "programs that the tests use" install_programs prometheus=prometheus prometheus-alertmanager=prometheus-alertmanager \
-  clang=clang /usr/include/zlib.h=zlib1g-dev || finish
-check "build" "${short_lived[@]}" dotnet build tests/Exporter.EndToEnd -c Release -p:RunAnalyzers=false -v minimal || finish
+check "programs that the tests use" install_programs prometheus=prometheus prometheus-alertmanager=prometheus-alertmanager || finish
 # Use the native binary: JIT compilation in 56 exporters would take ten CPU minutes during the incidents.
-check "native program" "${short_lived[@]}" dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter \
-  -p:RunAnalyzers=false -v quiet || finish
-export CLUSTERMGR_TEST_SHIPPED=1 CLUSTERMGR_TEST_NIGHT=${1:-}
+check "native program" build_native || finish
+export CLUSTERMGR_TEST_NIGHT=${1:-}
 [ $# -gt 0 ] || start Stryker calculate mutation_tests
 check "incidents" run_tests Exporter.EndToEnd -trait Run=night -diagnostics
 [ $# -gt 0 ] || check "mutation of the decisions about members, hosts, disks and writes, with Stryker" await Stryker

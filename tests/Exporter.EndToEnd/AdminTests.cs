@@ -116,7 +116,7 @@ public sealed class AdminTests
     [InlineData("\u0003", 1, "stopped; nothing was sent")] // Ctrl-C
     public async Task AdminCommandAsksForConfirmationOnATerminal(string typed, int expected, string said)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/script"), "script is missing: no terminal can be created");
+        ExternalTool.Require("script");
         await using var cluster = Started();
         await using var terminal = ProgramUnderTest.StartOnTerminal(
             200,

@@ -9,7 +9,7 @@ public sealed class CustomRulesTests
     [Fact]
     public async Task ExporterAlertsFollowTheSeveritiesDelaysAndOmissionsOfACustomRulesFile()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(
             ShippedAlerts

@@ -9,7 +9,7 @@ public sealed class DirectAlertsTests
     [Fact]
     public async Task DirectAlertPagesOnceAndResolvesDespiteAnExporterRestart()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await DirectPages.AlertmanagerAsync(receiver);
         using var folder = new TempFolder();
@@ -93,7 +93,7 @@ public sealed class DirectAlertsTests
     [Fact]
     public async Task AlertingTestCommandReportsWhichAlertmanagersAcceptedTheAlert()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await DirectPages.AlertmanagerAsync(receiver);
         using var folder = new TempFolder();

@@ -39,7 +39,7 @@ public sealed class EssentialDirectPagingTests
     [Fact]
     public async Task LostQuorumPagesThroughAlertmanagerWithoutPrometheus()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await DirectPages.AlertmanagerAsync(receiver);
         await using var clusters = new NamedClusters("prod");

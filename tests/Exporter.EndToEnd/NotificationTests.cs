@@ -28,7 +28,7 @@ public sealed class NotificationTests
     [Fact]
     public async Task EachReceiverGetsTheMostSevereIncidentWithinItsMessageSizeLimit()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         await using var server = await LoopbackServer.StartAsync(ReceiveAsync, Ct);
         using var mail = new MailReceiver(
             (subject, text) =>

@@ -17,7 +17,7 @@ public sealed partial class PagerSequenceTests
     [Fact]
     public async Task AlertmanagerDeliversTheRecordedNotificationsOfEveryGoldenIncident()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         var incidents = Directory
             .GetFiles(Path.Combine(ProgramUnderTest.Repository, "tests/Exporter.Tests/Golden/notifications"))
             .ToDictionary(

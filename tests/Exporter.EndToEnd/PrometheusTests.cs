@@ -11,7 +11,7 @@ public sealed class PrometheusTests
     [Fact]
     public async Task PrometheusScrapesBothFormatsWithoutErrorsAndValuesMatchTheCluster()
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
         await using var demo = await ExporterProcess.StartAsync(["demo", "--clusters=2"], Ct);
         await demo.ReadyAsync(Ct);
         await using var textOnly = await ScrapeProxy.TextOnlyAsync(demo.Metrics, Ct);

@@ -9,7 +9,7 @@ public sealed class PromtoolTests
     [Fact]
     public async Task PromtoolAcceptsTheMetricsOfEveryScenarioBeforeAndAfterItsFault()
     {
-        Programs.Need("promtool", "prometheus");
+        ExternalTool.Require("promtool");
         await using var demo = await ExporterProcess.StartAsync(
             ["demo", .. Scenario.All.Select(scenario => $"--scenario={scenario.Name}")],
             Ct
@@ -50,7 +50,7 @@ public sealed class PromtoolTests
     [Fact]
     public async Task PromtoolCheckFailsOnInvalidMetrics()
     {
-        Programs.Need("promtool", "prometheus");
+        ExternalTool.Require("promtool");
 
         var (exit, error) = await CheckAsync("# HELP a_total b\n# TYPE a_total gauge\na_total 1\n");
 

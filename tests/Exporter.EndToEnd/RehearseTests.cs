@@ -15,7 +15,7 @@ public sealed class RehearseTests
     [Fact]
     public async Task RehearsalSendsThePredictedPageAndResolvesItAtTheEnd()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(Routes(receiver), Ct);
         await using var rehearsal = ProgramUnderTest.Start([
@@ -73,7 +73,7 @@ public sealed class RehearseTests
     [Fact]
     public async Task InterruptedRehearsalResolvesItsAlerts()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(Routes(receiver), Ct);
         await using var rehearsal = ProgramUnderTest.Start([
@@ -101,7 +101,7 @@ public sealed class RehearseTests
     [Fact]
     public async Task RehearsalRequiresForceWhileARealAlertIsFiring()
     {
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(Routes(receiver), Ct);
         using var http = new HttpClient { BaseAddress = alertmanager.Url };

@@ -132,7 +132,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
     [Fact]
     public async Task MutualTlsAcceptsOnlyClientsWithACertificate()
     {
-        Programs.Need("curl", "curl");
+        ExternalTool.Require("curl");
         await using var cluster = WatchedClusters.Cluster();
         using var folder = new TempFolder();
         using var authority = new Certificates();
@@ -262,7 +262,7 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
     [Fact]
     public async Task ExporterServesOnTheSocketPassedBySystemd()
     {
-        Programs.Need("systemd-socket-activate", "systemd");
+        ExternalTool.Require("systemd-socket-activate");
         await using var cluster = WatchedClusters.Cluster();
         int port;
         using (var free = new TcpListener(IPAddress.Loopback, 0))

@@ -29,7 +29,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
     [Fact]
     public async Task DemoScreenshotsHaveTheExpectedDimensionsAndFileSize()
     {
-        Programs.Need("chromium", "chromium");
+        ExternalTool.Require("chromium");
         using var thrownAway = new TempFolder();
         var folder = Environment.GetEnvironmentVariable("CLUSTERMGR_TEST_PICTURES") ?? thrownAway.Path;
         await using var demo = await ExporterProcess.StartAsync(

@@ -8,7 +8,7 @@ public sealed partial class StatusWatchTests
     [Fact]
     public async Task StatusFitsTheTerminalWidthAndUsesColorUnlessDisabled()
     {
-        Programs.Need("script", "bsdutils");
+        ExternalTool.Require("script");
         await using var cluster = Started();
         cluster.Simulated.SetSwitch("balance", "Enable");
         foreach (
@@ -73,7 +73,7 @@ public sealed partial class StatusWatchTests
     [Fact]
     public async Task WatchOnATerminalRedrawsInPlaceWithinTheTerminalHeight()
     {
-        Programs.Need("script", "bsdutils");
+        ExternalTool.Require("script");
         await using var cluster = Started();
         await using var watch = ProgramUnderTest.StartOnTerminal(
             80,

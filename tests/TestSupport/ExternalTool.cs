@@ -21,7 +21,7 @@ public static class ExternalTool
         CancellationToken ct
     )
     {
-        Assert.SkipUnless(IsInstalled(program), $"{program} is missing; tests/release.sh installs it");
+        Require(program);
         using var process = new Process
         {
             StartInfo = new ProcessStartInfo(program, args)
@@ -55,6 +55,21 @@ public static class ExternalTool
         return (process.ExitCode, output.ToString());
     }
 
+    public static bool AreInstalled(params IEnumerable<string> programs) =>
+        programs.All(program => Find(program) is not null);
+
+    /// <summary>Returns the path of a program. Without it the test is skipped, but fails in the scripts of tests/,
+    /// which install their programs.</summary>
+    public static string Require(string program)
+    {
+        var (path, reason) = (Find(program), $"{program} is not on the PATH; tests/release.sh installs it");
+        Assert.SkipWhen(
+            path is null && Environment.GetEnvironmentVariable("CLUSTERMGR_TEST_PROGRAMS") != "required",
+            reason
+        );
+        return path ?? throw new FileNotFoundException(reason);
+    }
+
     private static async Task TypeAsync(StreamWriter to, string? input, CancellationToken ct)
     {
         try
@@ -80,8 +95,9 @@ public static class ExternalTool
         }
     }
 
-    private static bool IsInstalled(string program) =>
+    private static string? Find(string program) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "")
-            .Split(':')
-            .Any(folder => File.Exists(Path.Combine(folder, program)));
+            .Split(Path.PathSeparator)
+            .Select(directory => Path.Combine(directory, program))
+            .FirstOrDefault(File.Exists);
 }

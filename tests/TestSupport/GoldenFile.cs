@@ -10,10 +10,11 @@ public static class GoldenFile
 
     /// <param name="path">The golden file, relative to the repository root.</param>
     /// <param name="normalize">Removes from both texts what does not matter.</param>
-public static void AssertMatches(string path, string actual, Func<string, string>? normalize = null)
+    public static void AssertMatches(string path, string actual, Func<string, string>? normalize = null)
     {
         var file = Path.Combine(GetRepositoryRoot(), path);
-        normalize ??= text => text; if (IsUpdated && !(File.Exists(file) && normalize(File.ReadAllText(file)) == normalize(actual)))
+        normalize ??= text => text;
+        if (IsUpdated && !(File.Exists(file) && normalize(File.ReadAllText(file)) == normalize(actual)))
         {
             File.WriteAllText(file, actual);
         }

@@ -138,7 +138,7 @@ internal sealed class RuleMonitor : BackgroundService
     }
 
     /// <summary>The evaluation loop. A simulation runs it on its own thread, without the host.</summary>
-public async Task RunAsync(CancellationToken ct)
+    public async Task RunAsync(CancellationToken ct)
     {
         using var timer = new PeriodicTimer(PreviewInterval, _services.Time);
         var next = Interval.TotalSeconds;

@@ -93,7 +93,7 @@ public sealed class DashboardClusters : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (!Programs.Exist("prometheus"))
+        if (!ExternalTool.AreInstalled("prometheus"))
         {
             return;
         }

@@ -36,7 +36,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [MemberData(nameof(Panels))]
     public async Task PanelQueriesReturnTheExpectedValues(string dashboard, string panel)
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
         var facts = FactsOf(dashboard).Where(fact => fact.Panel == panel).ToList();
         var queries = Dashboards[dashboard]
             .Queries.Where(query => query.Panel == panel)
@@ -57,7 +57,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [MemberData(nameof(Shipped))]
     public void EveryExpectedValueRefersToAnExistingPanelQuery(string dashboard)
     {
-        Assert.SkipUnless(Programs.Exist("prometheus"), "prometheus is missing; tests/release.sh installs it");
+        ExternalTool.Require("prometheus");
 
         Assert.Empty(
             FactsOf(dashboard)
@@ -70,7 +70,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [MemberData(nameof(Shipped))]
     public async Task EveryDashboardQueryRunsWithoutErrorForEveryCluster(string name)
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
 
         foreach (var cluster in DashboardClusters.Names)
         {
@@ -85,7 +85,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [MemberData(nameof(Shipped))]
     public async Task EveryDashboardVariableListsTheExpectedValues(string name)
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
         var dashboard = Dashboards[name];
         foreach (var variable in dashboard.QueryVariables)
         {
@@ -133,7 +133,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         params string[] values
     )
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
         // Select real member names: their dots test that values are escaped in regular expressions.
         if (variable == "member")
         {
@@ -165,7 +165,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [Fact]
     public async Task DashboardsAnnotateAlertsAndLeaderChanges()
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
         foreach (
             var (dashboard, annotation, cluster, label) in ((string, string, string, (string, string)[])[])
                 [
@@ -217,7 +217,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [Fact]
     public async Task PanelCheckFailsWhenAMetricOrLabelIsRenamed()
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
         var leader = Dashboards["cluster"].Queries.Single(query => query.Panel == "Leader");
         var fact = FactsOf("cluster").First(expected => expected.Panel == "Leader");
         await HoldsAsync("cluster", leader, fact);

@@ -25,7 +25,7 @@ internal sealed class AlertChain : IAsyncDisposable
     private AlertChain() { }
 
     /// <summary>Whether Prometheus and Alertmanager are installed; if not, <see cref="Need"/> skips the test.</summary>
-    public static bool CanRun => Programs.Exist("prometheus", AlertmanagerProcess.Program);
+    public static bool CanRun => ExternalTool.AreInstalled("prometheus", AlertmanagerProcess.Program);
 
     public WebhookReceiver Receiver => _receiver!;
 
@@ -35,8 +35,8 @@ internal sealed class AlertChain : IAsyncDisposable
 
     public static void Need()
     {
-        Programs.Need("prometheus", "prometheus");
-        Programs.Need(AlertmanagerProcess.Program, AlertmanagerProcess.Program);
+        ExternalTool.Require("prometheus");
+        ExternalTool.Require(AlertmanagerProcess.Program);
     }
 
     /// <param name="rules">The text of the Prometheus rule file. Default: the shipped rules.</param>

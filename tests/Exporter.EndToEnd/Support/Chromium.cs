@@ -5,8 +5,6 @@ namespace ClustermgrExporter.EndToEnd.Support;
 /// <summary>One real browser that all tests share, started by the first test that needs it.</summary>
 public sealed class Chromium : IAsyncDisposable
 {
-    private const string Program = "/usr/bin/chromium";
-
     private static readonly string[] Flags =
     [
         "--no-sandbox",
@@ -25,8 +23,8 @@ public sealed class Chromium : IAsyncDisposable
     /// <summary>Opens a page in a new, isolated browser context.</summary>
     internal async Task<WatchedPage> OpenAsync(Uri root, BrowserNewContextOptions? options = null)
     {
-        Programs.Need("chromium", "chromium");
-        var context = await (await BrowserAsync()).NewContextAsync(options ?? new());
+        var program = ExternalTool.Require("chromium");
+        var context = await (await BrowserAsync(program)).NewContextAsync(options ?? new());
         context.SetDefaultTimeout((float)ExporterProcess.Patience.TotalMilliseconds);
         return await WatchedPage.OpenAsync(context, root);
     }
@@ -41,7 +39,7 @@ public sealed class Chromium : IAsyncDisposable
         _gate.Dispose();
     }
 
-    private async Task<IBrowser> BrowserAsync()
+    private async Task<IBrowser> BrowserAsync(string program)
     {
         await _gate.WaitAsync();
         try
@@ -49,7 +47,7 @@ public sealed class Chromium : IAsyncDisposable
             Assertions.SetDefaultExpectTimeout((float)ExporterProcess.Patience.TotalMilliseconds);
             _playwright ??= await Playwright.CreateAsync();
             return _browser ??= await _playwright.Chromium.LaunchAsync(
-                new() { ExecutablePath = Program, Args = Flags }
+                new() { ExecutablePath = program, Args = Flags }
             );
         }
         finally

@@ -67,7 +67,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
     /// <param name="config">Creates the text of prometheus.yml from the port on which Prometheus will listen.</param>
     public static async Task<PrometheusProcess> StartAsync(Func<int, string> config, CancellationToken ct)
     {
-        Programs.Need("prometheus", "prometheus");
+        ExternalTool.Require("prometheus");
         var folder = new TempFolder();
         // Prometheus scrapes itself, so its port must be chosen before the configuration is written.
         var port = FreePort();

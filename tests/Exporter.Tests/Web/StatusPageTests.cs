@@ -1,6 +1,6 @@
-using ClustermgrExporter.Web.Html;
 using System.Text.Encodings.Web;
 using ClustermgrExporter.Tests.Cli;
+using ClustermgrExporter.Web.Html;
 using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Web;
@@ -600,8 +600,13 @@ public sealed partial class StatusPageTests
 
     private static string MainOf(string page) => Regex.Match(page, "<main.*</main>", RegexOptions.Singleline).Value;
 
-/// <summary>Ignores white space next to a tag. A rewritten file has a line for each block.</summary>
-private static void AssertGolden(string name, string page) => GoldenFile.AssertMatches($"tests/Exporter.Tests/Golden/page/{name}.html", Regex.Replace(MainOf(page), "</(div|p|tr|li|main)>", "$0\n"), html => Regex.Replace(html, @"\s+(?=<)|(?<=>)\s+", ""));
+    /// <summary>Ignores white space next to a tag. A rewritten file has a line for each block.</summary>
+    private static void AssertGolden(string name, string page) =>
+        GoldenFile.AssertMatches(
+            $"tests/Exporter.Tests/Golden/page/{name}.html",
+            Regex.Replace(MainOf(page), "</(div|p|tr|li|main)>", "$0\n"),
+            html => Regex.Replace(html, @"\s+(?=<)|(?<=>)\s+", "")
+        );
 
     private const string HostileDisks = """
         {"disks":[{"cluster_id":1,"idc":"<img src=x>","rack":"</table><script>","host":"http://<b>","path":"/<img onerror=alert(1)>\"","status":2,
