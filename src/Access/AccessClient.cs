@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using Clustermgr.Parsing;
+using Clustermgr.Sources.Services;
+
 namespace ClustermgrExporter.Access;
 
 /// <summary>The HTTP client for one access service. Failures are returned, not thrown. The caller disposes the

@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Services;
+
 namespace ClustermgrExporter.Access;
 
 /// <summary>Tracks the canary's blobs: one kept per code mode, and the rest queued for deletion. Failed deletions are

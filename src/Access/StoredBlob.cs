@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Services;
+
 namespace ClustermgrExporter.Access;
 
 /// <summary>A canary blob, either written or only allocated.</summary>

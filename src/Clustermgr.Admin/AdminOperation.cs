@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Admin;
 
 /// <summary>Performs a write to a cluster: reads its state, checks the guards, asks for confirmation, sends the request
@@ -135,7 +140,7 @@ public sealed class AdminOperation(
         }
         session.WriteError($"refused: {objection.Text}");
         var lost = read.Outcome is Outcome.Ok or Outcome.NoLeader or Outcome.ReadIndex or Outcome.Timeout;
-        return (null, lost ? AdminResult.Refused : AdminResult.CannotTell);
+        return (null, lost ? AdminResult.Refused : AdminResult.Undetermined);
 
         Objection? FindObjection() =>
             view.WriteRefusal is { } refusal ? new Objection(refusal)
@@ -258,61 +263,4 @@ public sealed class AdminOperation(
             session.WriteError(line);
         }
     }
-}
-
-/// <param name="Wait">How long to wait for a write to take effect in the cluster.</param>
-public sealed record WriteOptions(bool Yes, bool DryRun, bool Force, TimeSpan Wait);
-
-internal static class ChangeWatcher
-{
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(0.5);
-
-    private static readonly TimeSpan MinPollTime = TimeSpan.FromSeconds(1);
-
-    public static async Task<Observation> WaitForChangeAsync(
-        Func<CancellationToken, Task<Observation>> verify,
-        TimeSpan atMost,
-        TimeProvider time,
-        CancellationToken ct
-    )
-    {
-        var started = time.GetTimestamp();
-        var observed = new Observation(false, "no member has answered");
-        // Allow a minimum time, because one verification queries several members in sequence.
-        using var timeout = new CancellationTokenSource(atMost > MinPollTime ? atMost : MinPollTime, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
-        try
-        {
-            while (true)
-            {
-                observed = await verify(stop.Token);
-                if (observed.Reached || time.GetElapsedTime(started) + PollInterval >= atMost)
-                {
-                    return observed;
-                }
-                await Task.Delay(PollInterval, time, stop.Token);
-            }
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            return observed;
-        }
-    }
-}
-
-public static class AdminResult
-{
-    /// <summary>The change was made and verified, no change was needed, or the listing was printed.</summary>
-    public const int Done = 0;
-
-    /// <summary>A guard, the user or the server refused the write, or it could not be sent. Nothing has
-    /// changed.</summary>
-    public const int Refused = 1;
-
-    /// <summary>The arguments or the configuration are invalid, or the cluster is unreachable. Nothing was
-    /// sent.</summary>
-    public const int CannotTell = 2;
-
-    /// <summary>The write was sent, but its effect could not be verified.</summary>
-    public const int Unseen = 3;
 }

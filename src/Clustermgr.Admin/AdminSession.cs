@@ -1,4 +1,5 @@
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Admin;
 
@@ -35,7 +36,7 @@ public sealed record AdminSession(
         {
             WriteError(error);
         }
-        return AdminResult.CannotTell;
+        return AdminResult.Undetermined;
     }
 
     /// <summary>Prints a line to stdout. Control characters are escaped, because the text may come from a

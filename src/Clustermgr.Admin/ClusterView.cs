@@ -1,4 +1,12 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Collection;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Admin;
 
@@ -189,7 +197,7 @@ public sealed class ClusterView(
         if (
             !Analysis.Raft.Peers.Any(voter =>
                 voter is { IsVoter: true, IsHeard: false } && (voter.Row.Id == peer || voter.Member is { Up: true })
-            ) && !Handicaps.IsAnyInTransition(Analysis.Raft)
+            ) && !LeaderEligibility.IsAnyInTransition(Analysis.Raft)
         )
         {
             return Analysis;
@@ -298,15 +306,4 @@ public sealed class ClusterView(
                 .Range(0, collector.State.Snapshot.Members.Length)
                 .Select(member => collector.CollectStatAsync(member, ct))
         );
-}
-
-/// <summary>Facts about a cluster that a running exporter has and a one-off check cannot obtain.</summary>
-/// <param name="OfflineFor">The minimum time since each service instance's heartbeat expired, by URL.</param>
-public sealed record ExporterKnowledge(
-    ImmutableArray<MemberConfig> Members,
-    IReadOnlyDictionary<string, TimeSpan> OfflineFor
-)
-{
-    /// <summary>The disk measurements by disk ID; null if the exporter does not measure disks.</summary>
-    public IReadOnlyDictionary<string, DiskMeasurement>? Disks { get; init; }
 }

@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Refit;
 
 namespace Clustermgr.Admin;
@@ -72,30 +73,3 @@ internal sealed class ClustermgrAdmin(HttpMessageHandler transport, ClientOption
         };
     }
 }
-
-/// <summary>The write endpoints of a clustermgr member. A follower forwards writes to the leader.</summary>
-public interface IClustermgrWrites
-{
-    /// <param name="path">The URL path without its leading slash.</param>
-    [Post("/{**path}")]
-    Task<HttpResponseMessage> SendAsync(string path, [Body] HttpContent body, CancellationToken ct);
-}
-
-internal enum WriteOutcome
-{
-    /// <summary>The server returned 200. For a leadership transfer this means only that the transfer was
-    /// requested.</summary>
-    Accepted,
-
-    /// <summary>The server refused the write; nothing has changed.</summary>
-    Refused,
-
-    /// <summary>The request was never sent; nothing has changed.</summary>
-    NotSent,
-
-    /// <summary>The request was sent, but it is unknown whether it took effect.</summary>
-    Unknown,
-}
-
-/// <param name="Sentence">A description of the outcome, without secrets and without a final period.</param>
-internal sealed record WriteReply(WriteOutcome Outcome, string Sentence);

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Admin;
 
 /// <summary>Checks whether leadership can safely be transferred to a peer. clustermgr returns 200 for any listed ID. It
@@ -18,7 +25,7 @@ public static class LeaderGuards
             : !peer.IsHeard
                 ? $"the leader has no contact with {name}, and would accept no writes until it gives up the "
                     + "transfer. After an election this can last 10 s"
-            : peer.IneligibleReason is { } handicap ? $"{name} {handicap}: it must not lead"
+            : peer.IneligibleReason is { } reason ? $"{name} {reason}: it must not lead"
             : null;
         if (refusal is not null)
         {

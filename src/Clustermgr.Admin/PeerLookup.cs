@@ -1,3 +1,9 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Admin;
 
 public static class PeerLookup

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis;
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Admin;
 
 public static class QuorumGuard

@@ -1,3 +1,7 @@
+using Clustermgr.Analysis;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Admin;
 
 /// <summary>Checks whether a task switch may be set. clustermgr itself stores any value under any key.</summary>

@@ -1,13 +1,18 @@
 using System.CommandLine.Invocation;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Commands;
+using ClustermgrExporter.Commands.Admin;
+using ClustermgrExporter.Commands.Serve;
+using ClustermgrExporter.Commands.Status;
+using ClustermgrExporter.Terminal;
 
 StandardWriter.Install(); // must run before any file is opened and takes descriptor 0, 1 or 2
 using var hangups = new HangupSignals();
 try
 {
-    if (args is ["help", .. var verb])
+    if (args is ["help", .. var subcommand])
     {
-        args = [.. verb, "--help"];
+        args = [.. subcommand, "--help"];
     }
     if (UsageErrors.FindFlagWithoutValue(args) is { } flag)
     {
@@ -37,7 +42,7 @@ try
 catch (OutputLostException e)
 {
     ProgramConsole.Error.WriteLine(e.Hint);
-    return Fail(ExitCodes.CannotTell);
+    return Fail(ExitCodes.Undetermined);
 }
 catch (OperationCanceledException)
 {

@@ -84,7 +84,7 @@ public sealed class ClusterFilesTests
         Assert.Equal(["stays"], last.All("clustermgr_up").Select(up => up.Label("cluster")).Distinct());
     }
 
-    private static double Polls(ScrapedPage page, string cluster, string? member = null) =>
+    private static double Polls(ScrapedMetrics page, string cluster, string? member = null) =>
         page.All("clustermgr_polls_total", $"cluster={cluster}", "endpoint=stat", "outcome=ok")
             .Where(polls => member is null || polls.Label("member") == member)
             .Sum(polls => polls.Value);

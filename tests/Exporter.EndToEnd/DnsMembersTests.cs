@@ -115,10 +115,10 @@ public sealed class DnsMembersTests
 
     private static string Local(string member) => $"localhost:{member.Split(':')[1]}";
 
-    private static IEnumerable<string> Up(ScrapedPage page, string cluster) =>
+    private static IEnumerable<string> Up(ScrapedMetrics page, string cluster) =>
         page.All("clustermgr_up", $"cluster={cluster}").Select(up => up.Text);
 
-    private static double Polls(ScrapedPage page, string member) =>
+    private static double Polls(ScrapedMetrics page, string member) =>
         page.All("clustermgr_polls_total", "cluster=here", "endpoint=stat", "outcome=ok", $"member={member}")
             .Single()
             .Value;

@@ -113,6 +113,6 @@ public sealed class EssentialTests(Chromium chromium)
         }
     }
 
-    private static int Up(ScrapedPage page, string cluster) =>
+    private static int Up(ScrapedMetrics page, string cluster) =>
         page.All("clustermgr_up", $"cluster={cluster}").Count(up => up.Text == "1");
 }

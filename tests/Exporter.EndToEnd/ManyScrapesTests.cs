@@ -60,7 +60,7 @@ public sealed class ManyScrapesTests
         Assert.True(commits.Distinct().Count() > 1, "nothing was polled between the scrapes: the test is meaningless");
     }
 
-    private static void Check(ScrapedPage page)
+    private static void Check(ScrapedMetrics page)
     {
         // ExpositionParser has already rejected split families, duplicate series and truncated output.
         foreach (var cluster in (string[])["cluster=left", "cluster=right"])
@@ -81,7 +81,7 @@ public sealed class ManyScrapesTests
     }
 
     /// <summary>Scrapes in one of the four combinations of format and compression.</summary>
-    private static async Task<ScrapedPage> ScrapeAsync(HttpClient http, Uri metrics, int i, CancellationToken ct)
+    private static async Task<ScrapedMetrics> ScrapeAsync(HttpClient http, Uri metrics, int i, CancellationToken ct)
     {
         var format = i % 2 == 0 ? MetricsFormat.Text004 : MetricsFormat.OpenMetrics1;
         using var request = new HttpRequestMessage(HttpMethod.Get, metrics);

@@ -8,7 +8,7 @@ public sealed class RehearseTests
 {
     private const string Name = "prod-z0";
 
-    private static readonly ImmutableArray<string> VerbArguments = ["rehearse", "quorum-lost", $"--cluster={Name}"];
+    private static readonly ImmutableArray<string> CommandArguments = ["rehearse", "quorum-lost", $"--cluster={Name}"];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -19,7 +19,7 @@ public sealed class RehearseTests
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(Routes(receiver), Ct);
         await using var rehearsal = ProgramUnderTest.Start([
-            .. VerbArguments,
+            .. CommandArguments,
             $"--alertmanager.url={alertmanager.Url}",
             "--duration=100s",
         ]);
@@ -77,7 +77,7 @@ public sealed class RehearseTests
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(Routes(receiver), Ct);
         await using var rehearsal = ProgramUnderTest.Start([
-            .. VerbArguments,
+            .. CommandArguments,
             $"--alertmanager.url={alertmanager.Url}",
         ]);
         await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Has("Outage"));
@@ -129,7 +129,7 @@ public sealed class RehearseTests
         );
 
         var (exit, output, error) = await ExporterProcess.RunAsync(
-            [.. VerbArguments, $"--alertmanager.url={alertmanager.Url}"],
+            [.. CommandArguments, $"--alertmanager.url={alertmanager.Url}"],
             Ct
         );
 
@@ -166,7 +166,7 @@ public sealed class RehearseTests
             },
             Ct
         );
-        await using var rehearsal = ProgramUnderTest.Start([.. VerbArguments, $"--alertmanager.url={slow.Root}"]);
+        await using var rehearsal = ProgramUnderTest.Start([.. CommandArguments, $"--alertmanager.url={slow.Root}"]);
         await asked.Task.WaitAsync(ExporterProcess.Patience, Ct);
 
         rehearsal.Signal(PosixSignal.SIGINT);

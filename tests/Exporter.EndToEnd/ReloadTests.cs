@@ -206,16 +206,16 @@ public sealed class ReloadTests
             )
         );
 
-    private static int Up(ScrapedPage page, string cluster) =>
+    private static int Up(ScrapedMetrics page, string cluster) =>
         page.All("clustermgr_up", $"cluster={cluster}").Count(up => up.Text == "1");
 
-    private static double Clusters(ScrapedPage page) => page.One("clustermgr_exporter_clusters").Value;
+    private static double Clusters(ScrapedMetrics page) => page.One("clustermgr_exporter_clusters").Value;
 
-    private static double LoadedAt(ScrapedPage page) =>
+    private static double LoadedAt(ScrapedMetrics page) =>
         page.One("clustermgr_exporter_config_last_reload_success_timestamp_seconds").Value;
 
     /// <summary>The total number of successful /stat polls of the cluster's members.</summary>
-    private static double Polls(ScrapedPage page, LocalCluster cluster) =>
+    private static double Polls(ScrapedMetrics page, LocalCluster cluster) =>
         cluster.Members.Sum(member =>
             page.All("clustermgr_polls_total", $"member={member}", "endpoint=stat", "outcome=ok")
                 .Sum(polls => polls.Value)

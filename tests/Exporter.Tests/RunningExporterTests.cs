@@ -160,7 +160,7 @@ public sealed class RunningExporterTests
     {
         await using var running = await StartAsync("a", "b");
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(30) };
-        foreach (var path in PagePaths.All)
+        foreach (var path in WebPaths.All)
         {
             using var answer = await http.GetAsync(new Uri(running.Url, path), Ct);
             Assert.NotEqual(HttpStatusCode.InternalServerError, answer.StatusCode);

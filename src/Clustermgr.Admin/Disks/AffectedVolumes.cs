@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Collection;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Admin.Disks;
 
 /// <summary>Reads only the volumes that removing some disks would affect, instead of scanning all volumes. The disks'
@@ -50,7 +57,7 @@ public sealed class AffectedVolumes
         }
 
         var affected = new AffectedVolumes(analysis, normal, leaving);
-        var batches = analysis.Figures?.Volumes?.Total / ClustermgrClient.BatchSize;
+        var batches = analysis.Statistics?.Volumes?.Total / ClustermgrClient.BatchSize;
         return affected._hosts.Count + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches
             ? affected
             : null;

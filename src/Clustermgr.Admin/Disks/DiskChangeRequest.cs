@@ -1,12 +1,9 @@
-namespace Clustermgr.Admin.Disks;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
 
-public enum DiskChange
-{
-    Broken,
-    Readonly,
-    Writable,
-    Drop,
-}
+namespace Clustermgr.Admin.Disks;
 
 /// <summary>A requested change to one disk, or to all disks of a host.</summary>
 /// <param name="Disk">The disk ID; null for all disks of <paramref name="Host"/>.</param>

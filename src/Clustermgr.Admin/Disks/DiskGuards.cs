@@ -1,3 +1,13 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Admin.Disks;
 
 /// <summary>Checks whether disks can safely be taken out of use. clustermgr has no such checks: it marks a healthy disk

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Admin.Disks;
 
 /// <summary>Plans a disk change, with one write request per disk.</summary>

@@ -1,3 +1,8 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Collection;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Admin.Disks;
 
 public sealed record DiskSurvey(

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Collection;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Admin.Disks;
 
 public sealed class VolumeImpactForecast

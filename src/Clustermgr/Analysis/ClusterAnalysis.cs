@@ -1,3 +1,14 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis;
 
 /// <summary>The complete analysis of a cluster, whose last stages find incidents and pages. The analysis is a pure

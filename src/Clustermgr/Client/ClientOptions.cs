@@ -1,3 +1,6 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+
 namespace Clustermgr.Client;
 
 /// <param name="BaseUrl">scheme://host:port, plus a path prefix if the server is behind a reverse proxy.</param>

@@ -1,3 +1,5 @@
+using Clustermgr.Timing;
+
 namespace Clustermgr.Client;
 
 public static class Deadline

@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using Refit;
 
 namespace Clustermgr.Client;

@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace Clustermgr.Client;
 
 public sealed record HttpProxy(Uri Url, Login? Login = null)

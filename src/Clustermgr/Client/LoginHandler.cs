@@ -1,18 +1,8 @@
 using System.Net.Http.Headers;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Client;
-
-/// <summary>Basic authentication, or a bearer token if <paramref name="User"/> is null.</summary>
-public sealed record Login(string? User, Secret Secret)
-{
-    public AuthenticationHeaderValue CreateHeader() =>
-        User is null
-            ? new("Bearer", Secret.Reveal())
-            : new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{User}:{Secret.Reveal()}")));
-
-    /// <summary>Compares the secrets by value, whereas record equality compares them by reference.</summary>
-    public bool Matches(Login? other) => User == other?.User && Secret.Reveal() == other?.Secret.Reveal();
-}
 
 /// <summary>Adds credentials to requests, and follows redirects that preserve the HTTP method. Credentials are never
 /// sent to another host.</summary>

@@ -27,7 +27,7 @@ public sealed class NameResolver(Func<string, Task<IPAddress[]>> lookup)
         : this(static host => Dns.GetHostAddressesAsync(host)) { }
 
     /// <summary>Overrides the system resolver for a host, process-wide.</summary>
-    public static void Tell(string host, IPAddress[] addresses) => Overrides[host] = addresses;
+    public static void Override(string host, IPAddress[] addresses) => Overrides[host] = addresses;
 
     /// <summary>Removes the override, so that the system resolver is used for the host again.</summary>
     public static void Forget(string host) => Overrides.TryRemove(host, out _);

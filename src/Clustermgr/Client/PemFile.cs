@@ -1,5 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Client;
 

@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace Clustermgr.Client;
 
 internal static class ResponseReader

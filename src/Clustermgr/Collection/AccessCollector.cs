@@ -1,3 +1,13 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Sources.Access;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Timing;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Reads the counters of the access services, and probes those whose counters cannot be read.</summary>

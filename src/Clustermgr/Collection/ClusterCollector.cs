@@ -1,15 +1,14 @@
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Sources.Volumes;
+using Clustermgr.Timing;
+
 namespace Clustermgr.Collection;
-
-public delegate void RequestObserver(in CompletedRequest request);
-
-public readonly record struct CompletedRequest(
-    string Cluster,
-    string Member,
-    Endpoint Endpoint,
-    Outcome Outcome,
-    TimeSpan Took,
-    string Detail
-);
 
 public sealed class ClusterCollector(
     ImmutableArray<ClustermgrClient> clients,

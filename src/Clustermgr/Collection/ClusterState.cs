@@ -1,7 +1,13 @@
-namespace Clustermgr.Collection;
+using Clustermgr.Analysis;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Timing;
 
-/// <summary>Called after each update of a cluster's state. Calls never overlap.</summary>
-public delegate void AnalysisObserver(ClusterAnalysis before, ClusterAnalysis after);
+namespace Clustermgr.Collection;
 
 /// <summary>The current state of one cluster. Updates are serialized, and each produces a new analysis.</summary>
 public sealed class ClusterState(ClusterAnalysis start, SteadyClock clock, AnalysisObserver? analysisObserver = null)

@@ -1,3 +1,14 @@
+using Clustermgr.Analysis;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Access;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Timing;
+
 namespace Clustermgr.Collection;
 
 public sealed class CollectorFactory(TimeProvider time, RequestObserver? requestObserver = null)

@@ -1,3 +1,11 @@
+using Clustermgr.Analysis;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Finds a leader that members report but that is not configured. The reported address is the one the leader

@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Timing;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Reads a paginated list with low impact: one batch at a time, with pauses, preferring followers to the
@@ -83,18 +87,4 @@ public sealed class ListScanner<TBatch, TScan>(
         var up = MemberSelector.LeaderLast(state.Analysis).ToList();
         return up.Count == 0 ? null : up[attempt % up.Count];
     }
-}
-
-/// <summary>The fractions of a member's time that a scan may use (its duty cycle).</summary>
-public static class ScanShare
-{
-    public const double Background = 0.02;
-
-    /// <summary>For scans that a user waits for, and during incidents.</summary>
-    public const double Interactive = 0.2;
-
-    /// <summary>No pauses between batches: for short lists that a user waits for.</summary>
-    public const double Urgent = 1;
-
-    public static TimeSpan GetPause(TimeSpan took, double share) => took * ((1 / share) - 1);
 }

@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Counts lost units from the unit lists of the unavailable disks. A healthy cluster costs no

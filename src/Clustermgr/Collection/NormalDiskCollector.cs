@@ -1,3 +1,11 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Collection;
 
 public sealed class NormalDiskCollector(ClusterCollector cluster)

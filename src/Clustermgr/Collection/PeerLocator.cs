@@ -1,3 +1,9 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Discovers unconfigured members by combining the hosts in the leader's peer list with the HTTP port of the

@@ -1,3 +1,14 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Timing;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Polls the leading scheduler for the state of the background tasks. Hosts come from the configuration or the

@@ -1,3 +1,11 @@
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Collection;
 
 public sealed class ServiceCollector(ClusterCollector cluster)

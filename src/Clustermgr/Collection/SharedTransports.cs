@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
 
 namespace Clustermgr.Collection;
 

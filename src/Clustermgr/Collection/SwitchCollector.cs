@@ -1,4 +1,11 @@
 using System.Collections.Concurrent;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Collection;
 

@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Collection;
 
 /// <summary>Reads the unit lists of selected disks, and selected volumes, sequentially and with pauses. The cost does

@@ -1,3 +1,5 @@
+using Clustermgr.Client;
+
 namespace Clustermgr.Configuration;
 
 public sealed record CanaryConfig
@@ -20,11 +22,4 @@ public sealed record CanaryConfig
         && Access.SequenceEqual(other.Access)
         && Secret?.Reveal() == other.Secret?.Reveal()
         && (Interval, Size, Tls, Proxy) == (other.Interval, other.Size, other.Tls, other.Proxy);
-}
-
-/// <param name="Url">The address that clients use, rather than a single instance that may be restarted.</param>
-public sealed record CanaryAddress(Uri Url)
-{
-    /// <summary>The value of the "access" label.</summary>
-    public string Name { get; } = Url.Authority;
 }

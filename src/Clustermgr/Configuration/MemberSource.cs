@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Configuration;
 
 /// <summary>A DNS name that resolves to members: dns+http://name:9998 for address records, or dns+srv+http://name for

@@ -1,4 +1,6 @@
 using System.Buffers;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Configuration;
 

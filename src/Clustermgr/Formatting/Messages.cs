@@ -14,7 +14,7 @@ public static class Messages
     // Summary statistics of a cluster
     public static Message Yes => Of($"yes");
     public static Message No => Of($"no");
-    public static Message SoonNot => Of($"at risk");
+    public static Message AtRisk => Of($"at risk");
     public static Message OnAndOff => Of($"intermittently");
 
     public static Message NotIn(string idcs) => Of($"not in {idcs}");

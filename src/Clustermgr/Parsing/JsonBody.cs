@@ -1,8 +1,7 @@
 using System.Text.Unicode;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Parsing;
-
-internal sealed class InvalidBodyException(string reason) : Exception(reason);
 
 internal static class JsonBody
 {

@@ -1,19 +1,7 @@
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Parsing;
-
-/// <summary>When a JSON field may be absent. Any other absence is recorded in the <see cref="SchemaLog"/>.</summary>
-[Flags]
-internal enum Absent
-{
-    Never = 0,
-
-    /// <summary>Some CubeFS releases lack the field; its value is then unknown.</summary>
-    InReleases = 1,
-
-    /// <summary>The CubeFS master branch omits the field when its value is 0.</summary>
-    WhenZero = 2,
-
-    Anywhere = 4,
-}
 
 /// <summary>Reads the fields of one JSON object by name. A value of the wrong type counts as missing. A duplicate field
 /// makes the response invalid, since either value could be the right one.</summary>

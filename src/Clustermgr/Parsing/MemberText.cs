@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+
 namespace Clustermgr.Parsing;
 
 internal static class MemberText

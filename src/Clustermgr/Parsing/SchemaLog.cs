@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Parsing;
 
 /// <param name="strict">Rejects a response with a missing field, and ignores unknown fields. Used for lists, where

@@ -1,3 +1,14 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Access;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Sources;
 
 /// <summary>The raw responses from one cluster's servers, with their times and without conclusions. The update methods
@@ -166,26 +177,4 @@ public sealed record ClusterSnapshot
     /// that is partitioned.</summary>
     public bool MayBePartitioned =>
         Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2 <= Members.Length;
-}
-
-/// <summary>The settings that the analysis needs. Data is stale after StaleAfter of its read intervals.</summary>
-public sealed record AnalysisSettings : PollSettings
-{
-    public AnalysisSettings(PollSettings polls)
-        : base(polls) { }
-
-    /// <summary>True if only one member is configured, by flag, and the others are unknown.</summary>
-    public bool Sidecar { get; init; }
-
-    public string? Beside { get; init; }
-
-    public string UnfoundMembers { get; init; } = "";
-
-    /// <summary>Whether the members have the DNS names of Kubernetes pods.</summary>
-    public bool RunsInPods { get; init; }
-
-    public string CommandFlags { get; init; } = "";
-
-    public ImmutableSortedDictionary<string, string> Labels { get; init; } =
-        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 }

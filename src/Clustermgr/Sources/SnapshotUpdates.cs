@@ -1,3 +1,12 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Sources;
 
 /// <summary>The updates that concern every source: request counters, stale values, and a changed

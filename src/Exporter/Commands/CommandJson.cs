@@ -3,28 +3,6 @@ using System.Text.Json.Serialization;
 
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Serializes the -o json output of commands, in the same style as the HTTP API.</summary>
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Serialization,
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    NewLine = "\n"
-)]
-[JsonSerializable(typeof(StatusJsonDocument))]
-[JsonSerializable(typeof(StatusCluster))]
-[JsonSerializable(typeof(JsonObject))]
-[JsonSerializable(typeof(AlertDocument[]), GenerationMode = JsonSourceGenerationMode.Default)]
-[JsonSerializable(typeof(TaskListDocument))]
-[JsonSerializable(typeof(MemberListDocument))]
-[JsonSerializable(typeof(LeaderShowDocument))]
-[JsonSerializable(typeof(DiskListDocument))]
-[JsonSerializable(typeof(DiskReport))]
-[JsonSerializable(typeof(WriteDocument))]
-[JsonSerializable(typeof(VersionDocument))]
-[JsonSerializable(typeof(HealthDocument))]
-[JsonSerializable(typeof(Setup.DoctorDocument))]
-[JsonSerializable(typeof(AlertingTestDocument))]
-internal sealed partial class CommandJsonContext : JsonSerializerContext;
-
 internal static class CommandJson
 {
     /// <summary>The JSON schema version of the disk, task, member and leader commands. Incremented when a field is

@@ -1,3 +1,15 @@
+using Clustermgr.Admin;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Admin;
+using ClustermgrExporter.Commands.Alerting;
+using ClustermgrExporter.Commands.Demo;
+using ClustermgrExporter.Commands.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Commands.Rehearse;
+using ClustermgrExporter.Commands.RulesAndDashboards;
+using ClustermgrExporter.Commands.Serve;
+using ClustermgrExporter.Commands.Status;
+
 namespace ClustermgrExporter.Commands;
 
 /// <summary>Defines all commands and flags. The parser, help, shell completion and man page are derived from this
@@ -33,28 +45,28 @@ internal static class CommandLine
         )
         {
             serve,
-            DemoVerb.Create(),
-            SimulateVerb.Create(),
+            DemoCommand.Create(),
+            SimulateCommand.Create(),
             Setup.InitCommand.Create(),
             Setup.DoctorCommand.Create(),
-            StatusVerb.Create(),
-            HistoryVerb.Create(),
-            RunbookVerb.Create(),
-            RehearseVerb.Create(),
-            TaskVerb.Create(),
-            MemberVerb.Create(),
-            DiskVerb.Create(),
-            LeaderVerb.Create(),
-            HealthcheckVerb.Create(),
-            VersionVerb.Create(),
-            AlertingVerb.Create(),
-            RulesVerb.Create(),
-            DashboardsVerb.Create(),
-            CompletionVerb.Create(),
-            ManVerb.Create(),
+            StatusCommand.Create(),
+            HistoryCommand.Create(),
+            RunbookCommand.Create(),
+            RehearseCommand.Create(),
+            TaskCommand.Create(),
+            MemberCommand.Create(),
+            DiskCommand.Create(),
+            LeaderCommand.Create(),
+            HealthcheckCommand.Create(),
+            VersionCommand.Create(),
+            AlertingCommand.Create(),
+            RulesCommand.Create(),
+            DashboardsCommand.Create(),
+            CompletionCommand.Create(),
+            ManCommand.Create(),
         };
-        ServeVerb.Define(root, hangups);
-        ServeVerb.Define(serve, hangups);
+        ServeCommand.Define(root, hangups);
+        ServeCommand.Define(serve, hangups);
         HelpText.Install(root);
         return root;
     }
@@ -83,7 +95,7 @@ internal static class CommandLine
                 }
                 continue;
             }
-            if (command.Subcommands.FirstOrDefault(verb => verb.Name == args[i]) is not { } found)
+            if (command.Subcommands.FirstOrDefault(subcommand => subcommand.Name == args[i]) is not { } found)
             {
                 break;
             }

@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Commands;
 
 /// <summary>Maps flags to environment variables: --config.file becomes CLUSTERMGR_EXPORTER_CONFIG_FILE.</summary>

@@ -1,3 +1,5 @@
+using Clustermgr.Admin;
+
 namespace ClustermgrExporter.Commands;
 
 internal static class ExitCodes
@@ -18,7 +20,7 @@ internal static class ExitCodes
 
     /// <summary>The cluster did not respond, or a file is invalid. Used by commands whose exit code 1 describes the
     /// cluster.</summary>
-    public const int CannotTell = Clustermgr.Admin.AdminResult.CannotTell;
+    public const int Undetermined = Clustermgr.Admin.AdminResult.Undetermined;
 
     /// <summary>A write was sent, but its effect was not observed.</summary>
     public const int Unseen = Clustermgr.Admin.AdminResult.Unseen;

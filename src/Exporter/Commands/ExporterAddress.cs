@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands;
 
 /// <summary>The address of a running exporter: an HTTP or HTTPS URL, or a Unix socket.</summary>

@@ -1,7 +1,10 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Clustermgr.Client;
+using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;
 
@@ -25,10 +28,10 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
 
     /// <param name="extra">A query parameter from <see cref="ApiEndpoints"/> that adds a section to the
     /// response.</param>
-    public Task<ApiClusterPage> GetClusterAsync(string name, string extra, CancellationToken ct) =>
+    public Task<ApiClusterResponse> GetClusterAsync(string name, string extra, CancellationToken ct) =>
         GetAsync(
             $"{ApiEndpoints.Clusters}/{Uri.EscapeDataString(name)}?{extra}",
-            ExporterJson.Default.ApiClusterPage,
+            ExporterJson.Default.ApiClusterResponse,
             ct
         );
 
@@ -72,28 +75,10 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
         };
 }
 
-/// <param name="status">The HTTP status; null if no exporter responded.</param>
-internal sealed class ExporterException(string message, HttpStatusCode? status = null) : Exception(message)
-{
-    public HttpStatusCode? Status => status;
-}
-
 internal sealed record ApiError(string Error);
 
 /// <param name="Reports">Null if reports were not requested, or if the exporter is older than 1.2.0.</param>
-internal sealed record ApiClusterList(ApiName[] Clusters, ApiClusterPage[]? Reports = null);
-
-internal sealed record ApiName(string Name, string? Address = null);
-
-/// <param name="Cluster">Kept as raw JSON, so that <c>status -o json</c> can pass unknown fields through.</param>
-internal sealed record ApiClusterPage(
-    JsonObject Cluster,
-    ReportDocument? Report = null,
-    DiskHealthDocument[]? Disks = null
-)
-{
-    public ApiCluster Facts { get; } = Cluster.Deserialize(ExporterJson.Default.ApiCluster)!;
-}
+internal sealed record ApiClusterList(ApiName[] Clusters, ApiClusterResponse[]? Reports = null);
 
 /// <summary>The fields of a cluster that commands use. Exporters before 1.2.0 send no incidents.</summary>
 internal sealed record ApiCluster(

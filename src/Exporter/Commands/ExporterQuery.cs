@@ -1,5 +1,9 @@
 using Clustermgr.Admin;
+using Clustermgr.Analysis.Disks;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;
 
@@ -32,7 +36,7 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
         }
     }
 
-    private static ExporterKnowledge? Read(ApiClusterPage page, ClusterConfig cluster)
+    private static ExporterKnowledge? Read(ApiClusterResponse page, ClusterConfig cluster)
     {
         var facts = page.Facts;
         var members = facts.MemberList.Select(member => ReadMember(member, cluster)).ToList();

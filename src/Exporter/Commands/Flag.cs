@@ -1,3 +1,5 @@
+using ClustermgrExporter.Commands.Help;
+
 namespace ClustermgrExporter.Commands;
 
 /// <summary>Creates flags from a name with a placeholder, such as --cluster=NAME, and a description that ends with an
@@ -30,9 +32,4 @@ internal static class Flag
         option.Description = description;
         return option;
     }
-}
-
-internal sealed class WordOption(string name, string[] words) : Option<string>(name)
-{
-    public string[] Words => words;
 }

@@ -1,3 +1,8 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands;
 
 /// <summary>Reads flag values from the command line, or else from environment variables. An empty variable counts as
@@ -173,19 +178,3 @@ internal sealed class FlagValues(
 
 /// <param name="error">The error text to print after the flag's name; empty on success.</param>
 internal delegate T? FlagParser<T>(string text, out string error);
-
-internal static class OutputFlag
-{
-    public static WordOption Create()
-    {
-        var output = Flag.Word(
-            "--output=FORMAT",
-            "Output format: table or json (default: table). Example: --output=json",
-            ["table", "json"]
-        );
-        output.Aliases.Add("-o");
-        return output;
-    }
-
-    public static bool Json(this WordOption flag, FlagValues values) => values.Word(flag) == "json";
-}

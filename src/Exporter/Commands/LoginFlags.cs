@@ -1,3 +1,8 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands;
 
 /// <summary>The flags for the credentials to a server. The password comes from a file or an environment variable, never

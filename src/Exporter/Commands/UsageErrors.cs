@@ -1,4 +1,8 @@
 using System.CommandLine.Parsing;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands;
 
@@ -22,15 +26,15 @@ internal static partial class UsageErrors
 
     public static void Print(ParseResult parse)
     {
-        var verb = parse.CommandResult.Command;
-        var call = $"clustermgr-exporter {verb.Path}".Trim();
+        var subcommand = parse.CommandResult.Command;
+        var call = $"clustermgr-exporter {subcommand.Path}".Trim();
         if (
-            verb.Subcommands.Count > 0
+            subcommand.Subcommands.Count > 0
             && parse.UnmatchedTokens.All(word => word.StartsWith('-'))
-            && verb is not RootCommand
+            && subcommand is not RootCommand
         )
         {
-            var known = verb.Verbs.ToList();
+            var known = subcommand.Commands.ToList();
             ProgramConsole.Error.WriteLine(
                 $"specify a subcommand: {call} {string.Join(" | ", known.Select(command => command.Name))}"
             );
@@ -46,16 +50,16 @@ internal static partial class UsageErrors
             var isValue = !word.StartsWith('-') && before.StartsWith('-') && !before.Contains('=');
             if (!isValue)
             {
-                ProgramConsole.Error.WriteLine(Describe(word, verb, parse.CommandResult.Tokens.Count > 0));
+                ProgramConsole.Error.WriteLine(Describe(word, subcommand, parse.CommandResult.Tokens.Count > 0));
             }
-            if (!isValue && !word.StartsWith('-') && verb.Subcommands.Count > 0)
+            if (!isValue && !word.StartsWith('-') && subcommand.Subcommands.Count > 0)
             {
                 break; // the remaining words belong to the unknown command
             }
             before = word;
         }
         if (
-            verb.Arguments is [{ Arity.MinimumNumberOfValues: > 0 } missing]
+            subcommand.Arguments is [{ Arity.MinimumNumberOfValues: > 0 } missing]
             && parse.CommandResult.Tokens.Count == 0
             && parse.UnmatchedTokens.All(word => word.StartsWith('-'))
         )
@@ -86,28 +90,29 @@ internal static partial class UsageErrors
             );
 
     /// <param name="hasArgument">Whether the command has already received its positional argument.</param>
-    private static string Describe(string word, Command verb, bool hasArgument)
+    private static string Describe(string word, Command subcommand, bool hasArgument)
     {
-        if (!word.StartsWith('-') && verb.Arguments.Count > 0 && !hasArgument)
+        if (!word.StartsWith('-') && subcommand.Arguments.Count > 0 && !hasArgument)
         {
-            return $"the command comes first: clustermgr-exporter {verb.Path} {word}";
+            return $"the command comes first: clustermgr-exporter {subcommand.Path} {word}";
         }
-        if (!word.StartsWith('-') && verb.Subcommands.Count == 0)
+        if (!word.StartsWith('-') && subcommand.Subcommands.Count == 0)
         {
-            var flag = verb.Arguments.Count == 0 ? verb.Options.FirstOrDefault(option => !option.Hidden) : null;
+            var flag =
+                subcommand.Arguments.Count == 0 ? subcommand.Options.FirstOrDefault(option => !option.Hidden) : null;
             var hint =
-                verb.Name == "status" ? $"; did you mean {(IsFile(word) ? "--config.file" : "--cluster")}={word}?"
+                subcommand.Name == "status" ? $"; did you mean {(IsFile(word) ? "--config.file" : "--cluster")}={word}?"
                 : flag is null ? ""
-                : $": {verb.Path} takes flags, such as {flag.Name}";
+                : $": {subcommand.Path} takes flags, such as {flag.Name}";
             return $"{Quoted.From(word)} is an unexpected argument{hint}";
         }
         if (!word.StartsWith('-'))
         {
             return $"there is no command {Quoted.From(word)} "
-                + $"here{Suggestion(word, verb.Subcommands.Select(command => command.Name))}";
+                + $"here{Suggestion(word, subcommand.Subcommands.Select(command => command.Name))}";
         }
         var unknown = word.Split('=', 2)[0];
-        var names = verb.Options.Where(option => !option.Hidden).Select(option => option.Name);
+        var names = subcommand.Options.Where(option => !option.Hidden).Select(option => option.Name);
         return $"there is no flag {Quoted.From(unknown)}{Suggestion(unknown, names)}";
     }
 

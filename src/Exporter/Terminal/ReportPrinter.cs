@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Terminal;
 
 /// <summary>Renders reports as text tables. Non-printable characters from clusters are escaped. A line that changed

@@ -1,3 +1,5 @@
+using ClustermgrSimulator;
+
 namespace ClustermgrExporter.Terminal;
 
 internal static class SlowWork

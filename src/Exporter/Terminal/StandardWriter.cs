@@ -1,16 +1,7 @@
+using Clustermgr.Formatting;
 using Microsoft.Win32.SafeHandles;
 
 namespace ClustermgrExporter.Terminal;
-
-/// <summary>Thrown when writing to stdout fails, with the operating system's error message.</summary>
-internal sealed class OutputLostException(string reason) : IOException(reason)
-{
-    /// <summary>True if stdout is closed; false for other failures, such as a full disk.</summary>
-    public bool IsClosed { get; init; }
-
-    public string Hint =>
-        $"cannot write to stdout: {Message}{(IsClosed ? "; redirect it, for example with > FILE or | less" : "")}";
-}
 
 /// <summary>A writer for stdout or stderr that opens the stream on first use and handles a closed stream or a full
 /// disk.</summary>

@@ -1,12 +1,9 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Alerting;
-
-internal enum Severity
-{
-    Ticket,
-    Page,
-}
 
 /// <summary>A pending or firing alert of a cluster, with its rendered texts. The rules that raise alerts are in
 /// alerts/clustermgr.rules.yaml.</summary>
@@ -73,15 +70,4 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// <summary>Whether the alert stays pending for longer than <see cref="Outlook"/>. For example, a repaired disk may
     /// wait days for its replacement while the cluster is healthy.</summary>
     public bool IsLongPending(DateTimeOffset now) => FiresAt - now > Outlook;
-}
-
-/// <param name="Alerts">Pages before tickets, each in rule order, which puts causes before consequences.</param>
-/// <param name="Failure">Why a rule could not be evaluated; empty if all rules were evaluated.</param>
-internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
-{
-    public static readonly AlertList None = new([], "");
-
-    /// <summary>Whether the result comes from a single poll, so it is unknown how long alerts have been
-    /// pending.</summary>
-    public bool IsOneOffCheck { get; init; }
 }

@@ -1,3 +1,12 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Telemetry;
+
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>Stores the samples of one cluster, or of the exporter itself, and evaluates the rules on them.</summary>

@@ -1,3 +1,4 @@
+using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Alerting;

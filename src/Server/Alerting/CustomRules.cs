@@ -1,3 +1,11 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Telemetry;
+
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>Parses and validates a user's rules file: the built-in rules, possibly edited, plus custom rules.</summary>

@@ -1,3 +1,9 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Alerting;

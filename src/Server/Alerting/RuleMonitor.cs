@@ -1,19 +1,14 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
 using Microsoft.Extensions.Hosting;
 
 namespace ClustermgrExporter.Alerting;
-
-internal sealed record AlertingServices(
-    ClusterRegistry Registry,
-    ExporterMetrics ExporterMetrics,
-    ExporterTelemetry Telemetry,
-    NameResolver Names,
-    TimeProvider Time,
-    ILogger Log
-)
-{
-    /// <summary>Overrides the HTTP transport to Alertmanager; null to use the configured connection.</summary>
-    public Func<HttpMessageHandler>? Connect { get; init; }
-}
 
 /// <summary>Evaluates the rules for every cluster every ten seconds and publishes the alerts. If alerting is
 /// configured, also sends firing alerts to Alertmanager, either always or only while the exporter is not being
@@ -213,7 +208,7 @@ internal sealed class RuleMonitor : BackgroundService
             var cluster in reason.Length > 0 ? _services.Registry.Clusters.Select(poller => poller.Publication) : []
         )
         {
-            cluster.Publish((cluster.Page.Evaluated ?? AlertList.None) with { Failure = reason }, isPreview: true);
+            cluster.Publish((cluster.Status.Evaluated ?? AlertList.None) with { Failure = reason }, isPreview: true);
         }
         return isNew;
     }

@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>The rules of one configuration, split into rules about clusters and rules about the exporter.</summary>

@@ -1,3 +1,6 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>A ticket as it is exported for the compact rules.</summary>

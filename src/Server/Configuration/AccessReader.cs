@@ -1,3 +1,6 @@
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Access;
+
 namespace ClustermgrExporter.Configuration;
 
 internal static class AccessReader

@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 internal sealed partial class AlertingReader(ConfigContext context)

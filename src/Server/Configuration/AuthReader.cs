@@ -1,3 +1,6 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads an auth section, which names the file or environment variable that holds a secret. Inline secrets are

@@ -1,3 +1,8 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 internal static class CanaryReader

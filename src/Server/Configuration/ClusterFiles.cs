@@ -1,3 +1,7 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads the files listed in cluster_files, which define more clusters. File names may have

@@ -1,3 +1,7 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <param name="usedNames">The cluster names and member addresses seen so far, to detect duplicates.</param>

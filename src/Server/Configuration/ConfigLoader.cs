@@ -1,17 +1,7 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Configuration;
-
-internal sealed record ConfigContext(
-    string Folder,
-    IReadOnlyDictionary<string, string> Environment,
-    ConfigProblems Problems
-)
-{
-    public string MachineName { get; init; } = System.Environment.MachineName;
-
-    /// <summary>Returns the flags that select a cluster by its name, for the commands that the exporter
-    /// suggests.</summary>
-    public Func<string, string>? CommandFlags { get; init; }
-}
 
 /// <summary>Reads a configuration file. All problems are returned as errors in the result, never thrown.</summary>
 internal static class ConfigLoader

@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <param name="error">Why the text is invalid, worded to follow the setting's name; empty on success.</param>

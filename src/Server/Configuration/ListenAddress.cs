@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <param name="EndPoints">The TCP endpoints; empty for all IPv4 and IPv6 addresses.</param>

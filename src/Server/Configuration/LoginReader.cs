@@ -1,3 +1,8 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads credentials, headers and proxy settings for outgoing requests, with the same keys as Prometheus.

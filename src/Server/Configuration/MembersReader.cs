@@ -1,3 +1,7 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads the members of a cluster. A member may belong to only one cluster, or its statistics would be counted

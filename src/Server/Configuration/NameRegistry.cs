@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Detects duplicate cluster names and member addresses across all files of a configuration.</summary>
@@ -19,5 +21,3 @@ internal sealed class NameRegistry
             : $"{path} ({file}:{line})";
     }
 }
-
-internal sealed record ConfigPosition(string File, string Path, int Line);

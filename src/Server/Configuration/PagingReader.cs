@@ -1,3 +1,6 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Configuration;
 
 internal static class PagingReader

@@ -1,3 +1,7 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads alert_relabel_configs, which has the same format as in Prometheus.</summary>

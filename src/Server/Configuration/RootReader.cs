@@ -1,3 +1,7 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Configuration;
 
 internal static class RootReader
@@ -99,16 +103,16 @@ internal static class RootReader
         return server?.Port == 0 ? new(server.Address, DnsPort) : server;
     }
 
-    private static PageLinks ReadLinks(ConfigSection top) =>
+    private static SiteLinks ReadLinks(ConfigSection top) =>
         top.Section("links") is { } links
-            ? new PageLinks
+            ? new SiteLinks
             {
                 Grafana = ReadLink(links, "grafana"),
                 Prometheus = ReadLink(links, "prometheus"),
                 Alertmanager = ReadLink(links, "alertmanager"),
                 Exporter = ReadLink(links, "exporter"),
             }
-            : new PageLinks();
+            : new SiteLinks();
 
     /// <summary>Reads a base URL, which may have no query or fragment because paths are appended to it.</summary>
     private static Uri? ReadLink(ConfigSection links, string key)

@@ -1,3 +1,6 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Configuration;
 
 internal static class RulesReader

@@ -1,4 +1,6 @@
 using System.Collections;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 
@@ -78,13 +80,4 @@ internal static partial class SecretSource
 
     [GeneratedRegex("^[A-Z_][A-Z0-9_]*$", RegexOptions.CultureInvariant)]
     private static partial Regex VariableName { get; }
-}
-
-internal static class ProcessEnvironment
-{
-    public static IReadOnlyDictionary<string, string> Read() =>
-        Environment
-            .GetEnvironmentVariables()
-            .Cast<DictionaryEntry>()
-            .ToDictionary(entry => (string)entry.Key, entry => (string?)entry.Value ?? "");
 }

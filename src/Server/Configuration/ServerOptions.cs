@@ -32,7 +32,7 @@ internal sealed record ServerOptions(
 
     /// <summary>Returns the base URL for links: <see cref="ExternalUrl"/>, or else the listen URL with a loopback or
     /// wildcard host replaced by the machine name.</summary>
-    public Uri GetPageUrl(Uri served) =>
+    public Uri GetBaseUrl(Uri served) =>
         ExternalUrl
         ?? new UriBuilder(served)
         {

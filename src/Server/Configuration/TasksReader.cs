@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Switches;
+
 namespace ClustermgrExporter.Configuration;
 
 internal static class TasksReader

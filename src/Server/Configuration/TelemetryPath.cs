@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Configuration;
@@ -19,11 +20,11 @@ internal static class TelemetryPath
             return $"{Quoted.From(path)} is not a path; write letters, digits and - _ . ~ after a slash, such as "
                 + $"{Default}";
         }
-        if (path == PagePaths.Status)
+        if (path == WebPaths.Status)
         {
             return $"\"/\" is the status page; choose another path, such as {Default}";
         }
-        return PagePaths.IsTaken(path)
+        return WebPaths.IsTaken(path)
             ? $"{Quoted.From(path)} is already used by another page; choose another path, such as {Default}"
             : "";
     }

@@ -1,4 +1,7 @@
 using System.Security.Cryptography;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 

@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Configuration;
 
 internal static class TlsReader

@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Reads YAML that is expected to be valid, such as the built-in files. Any problem throws a

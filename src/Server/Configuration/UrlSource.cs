@@ -1,7 +1,7 @@
-namespace ClustermgrExporter.Configuration;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
-/// <param name="Origin">The name of the flag or variable, for messages.</param>
-internal sealed record FlagValue(string Text, string Origin, bool ByFlag);
+namespace ClustermgrExporter.Configuration;
 
 /// <summary>A cluster configured by flags instead of a file. A single URL selects sidecar mode; several URLs are the
 /// members of one cluster.</summary>

@@ -1,18 +1,11 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
 using DnsClient;
 using DnsClient.Protocol;
 
 namespace ClustermgrExporter.Discovery;
-
-/// <param name="Members">The members, sorted by address. A failed lookup returns none.</param>
-/// <param name="Failure">Why the lookup failed; empty on success. A failure never means "no members".</param>
-internal sealed record DnsAnswer(ImmutableArray<MemberConfig> Members, string Failure = "")
-{
-    /// <summary>The fully qualified name that resolved. Later lookups use only this name, and try no other search
-    /// domain.</summary>
-    public string Name { get; init; } = "";
-
-    public static DnsAnswer FromFailure(string reason) => new([], reason);
-}
 
 /// <summary>Resolves DNS names to members with a DNS client, because the system resolver cannot query SRV
 /// records.</summary>
@@ -127,7 +120,7 @@ internal sealed class DnsLookup(
         {
             if (GetAddresses(await QueryAddressesAsync(client, host, ct)).ToArray() is { Length: > 0 } addresses)
             {
-                NameResolver.Tell(host, addresses);
+                NameResolver.Override(host, addresses);
             }
         }
         catch (DnsResponseException)

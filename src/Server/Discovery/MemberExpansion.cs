@@ -1,7 +1,8 @@
-namespace ClustermgrExporter.Discovery;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.PromQl;
 
-/// <summary>A warning about a member that was skipped because it belongs to another cluster.</summary>
-internal sealed record MemberConflict(string Cluster, string Sentence);
+namespace ClustermgrExporter.Discovery;
 
 internal static class MemberExpansion
 {

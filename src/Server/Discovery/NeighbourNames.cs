@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Clustermgr.Client;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Discovery;
 

@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Discovery;
 
 /// <summary>In sidecar mode, discovers the other members of the cluster from the leader's peer list.</summary>

@@ -1,14 +1,10 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Discovery;
-
-/// <param name="Own">The URL of the sidecar's own member.</param>
-internal sealed record FoundPeers(int Version, string Own, ImmutableArray<FoundPeer> Others);
-
-internal sealed record FoundPeer(ulong Node, string Name, string Url)
-{
-    public MemberConfig ToMember() => new(Name, new(Url));
-}
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(FoundPeers))]

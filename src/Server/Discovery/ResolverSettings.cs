@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Discovery;
 
 /// <summary>DNS servers and search domains, as in resolv.conf(5).</summary>

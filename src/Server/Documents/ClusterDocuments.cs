@@ -1,4 +1,15 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Documents;
 
@@ -6,13 +17,13 @@ namespace ClustermgrExporter.Documents;
 /// <see cref="JsonPropertyOrderAttribute"/> to put their fields after these.</summary>
 /// <param name="maxFindings">The maximum number of alerts to include; the most severe are kept.</param>
 /// <param name="runbooks">The prefix of runbook links, to which each alert's anchor is appended.</param>
-internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks)
+internal class ClusterSummary(ClusterStatus status, int maxFindings, string runbooks)
 {
-    protected ClusterAnalysis Analysis => page.Analysis;
+    protected ClusterAnalysis Analysis => status.Analysis;
 
     protected virtual VerdictKind Judge() =>
-        page.Verdict.Kind is var kind and not VerdictKind.Healthy ? kind
-        : page.Alerts.IsEmpty ? VerdictKind.Healthy
+        status.Verdict.Kind is var kind and not VerdictKind.Healthy ? kind
+        : status.Alerts.IsEmpty ? VerdictKind.Healthy
         : VerdictKind.Findings;
 
     public string Name => Analysis.Snapshot.Cluster;
@@ -26,10 +37,10 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
     /// pending for days.</summary>
     public string Verdict => LabelNames.ToLabel(Judge());
 
-    public string Words => page.VerdictText;
+    public string Words => status.VerdictText;
 
-    public int Pages => page.Pages;
-    public int Tickets => page.Alerts.Length - Pages;
+    public int Pages => status.Pages;
+    public int Tickets => status.Alerts.Length - Pages;
 
     public ClientAnswerDocument? ClientWrites => Describe(Analysis.Clients.Writes);
 
@@ -87,7 +98,7 @@ internal class ClusterSummary(ClusterPage page, int maxFindings, string runbooks
         ));
 
     public IEnumerable<FindingDocument> Findings =>
-        page
+        status
             .Alerts.Take(maxFindings)
             .Select(alert => new FindingDocument(
                 alert.Name,
@@ -167,77 +178,6 @@ internal sealed record FindingDocument(
     string Command,
     string Runbook
 );
-
-/// <summary>An entry of the cluster list. It has at most 20 alerts, while the cluster detail has all.</summary>
-internal sealed class ClusterListEntry(ClusterPage page, string runbooks)
-    : ClusterSummary(page, maxFindings: 20, runbooks)
-{
-    [JsonPropertyOrder(1)]
-    public IEnumerable<string> MemberNames =>
-        Analysis.Snapshot.Members.Select(member => member.Name).OrderBy(name => name != Beside);
-}
-
-internal class ClusterDetail(ClusterPage page, string runbooks) : ClusterSummary(page, int.MaxValue, runbooks)
-{
-    private ClusterSnapshot Snapshot => Analysis.Snapshot;
-
-    [JsonPropertyOrder(1)]
-    public bool? LinearizableReadUp => Snapshot.LinearizableReadUp;
-
-    [JsonPropertyOrder(1)]
-    public int? Voters => Analysis.Raft.Voters;
-
-    [JsonPropertyOrder(1)]
-    public int? Quorum => Analysis.Raft.Quorum;
-
-    [JsonPropertyOrder(1)]
-    public int? Leaders => Analysis.Raft.Leaders;
-
-    [JsonPropertyOrder(1)]
-    public int? MemberCount => Analysis.Raft.MemberCount;
-
-    [JsonPropertyOrder(1)]
-    public IEnumerable<MemberDocument> MemberList =>
-        Snapshot
-            .Members.Select((_, index) => new MemberDocument(Analysis, index))
-            .OrderBy(member => member.Name != Beside);
-
-    [JsonPropertyOrder(1)]
-    public IEnumerable<PeerDocument> Peers => Analysis.Raft.Peers.Select(peer => new PeerDocument(peer));
-
-    [JsonPropertyOrder(1)]
-    public IEnumerable<NodeTypeDocument> NodeTypes =>
-        DiskFacts
-            .NodeTypes(Analysis.Storage.LeaderStat)
-            .Select(node => new NodeTypeDocument(Analysis.Storage, node.Type, node.Space));
-
-    [JsonPropertyOrder(1)]
-    public AbnormalDisksDocument Disks => new(Snapshot);
-
-    [JsonPropertyOrder(1)]
-    public VolumeReading? Volumes => Analysis.Raft.Leader?.Reading?.Volumes;
-
-    [JsonPropertyOrder(1)]
-    public IEnumerable<SwitchDocument> Switches =>
-        Snapshot.Switches.Select(entry => new SwitchDocument(Snapshot, entry));
-
-    [JsonPropertyOrder(1)]
-    public IEnumerable<ServiceDocument> Services =>
-        Snapshot.Services.Counts.Select(count => new ServiceDocument(Snapshot, count));
-
-    [JsonPropertyOrder(1)]
-    public SchedulerDocument Scheduler => new(Analysis);
-
-    [JsonPropertyOrder(1)]
-    public RiskDocument Risk => new(Analysis.Volumes.Risk);
-
-    [JsonPropertyOrder(1)]
-    public VolumeScanDocument? VolumeScan => Snapshot.VolumeScan is { } scan ? new(Snapshot, scan) : null;
-
-    [JsonPropertyOrder(1)]
-    public HostChunksDocument? HostChunks =>
-        Snapshot.HostChunks is { Median: { } median } chunks ? new(Snapshot, chunks, median) : null;
-}
 
 internal sealed record OpenPageDocument(
     string Page,

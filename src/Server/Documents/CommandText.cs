@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Documents;
 
 /// <summary>Builds complete clustermgr-exporter command lines that an operator can copy and paste.</summary>
@@ -28,13 +37,15 @@ internal static partial class CommandText
             snapshot.Settings.CommandFlags.Length > 0
                 ? snapshot.Settings.CommandFlags
                 : $"--cluster={ShellText.Quote(snapshot.Cluster)}";
-        return GetVerb(remedy, analysis) is { } verb ? AddInvocation($"{Program} {verb} {cluster}") : "";
+        return GetArguments(remedy, analysis) is { } subcommand
+            ? AddInvocation($"{Program} {subcommand} {cluster}")
+            : "";
     }
 
     /// <summary>Returns the subcommand and arguments for a remediation step, or null if there is no command.
     /// Irreversible actions get --dry-run.</summary>
     /// <param name="idc">The IDC in which to prefer a target host; empty for no preference.</param>
-    public static string? GetVerb(RemediationStep remedy, HostAnalysis analysis, string idc = "")
+    public static string? GetArguments(RemediationStep remedy, HostAnalysis analysis, string idc = "")
     {
         return remedy.Action switch
         {
@@ -60,11 +71,11 @@ internal static partial class CommandText
     }
 
     /// <summary>Whether the alert's command fixes the problem and is not already among the remediation steps.</summary>
-    public static bool HasOwnFix(Alert alert, ClusterPage page) =>
+    public static bool HasOwnFix(Alert alert, ClusterStatus status) =>
         alert.HasFix
-        && !page
+        && !status
             .Incidents.SelectMany(incident => incident.Remediation)
-            .Any(remedy => GetCommand(remedy, page.Analysis.Services) == GetNextStep(alert, page.Snapshot));
+            .Any(remedy => GetCommand(remedy, status.Analysis.Services) == GetNextStep(alert, status.Snapshot));
 
     /// <summary>Replaces the program name at the start of each line with the way to invoke it, such as kubectl
     /// exec.</summary>

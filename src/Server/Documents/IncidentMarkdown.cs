@@ -1,3 +1,9 @@
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Documents;
 
 internal static partial class IncidentMarkdown

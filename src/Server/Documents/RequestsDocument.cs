@@ -1,3 +1,6 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Documents;
 
 /// <summary>The recent requests of real clients, for the API, the status page and status.</summary>
@@ -23,8 +26,8 @@ internal sealed class RequestsDocument(ClientRequests requests)
     {
         var rates =
             requests.Recent.All == 0
-                ? PageMessages.NoRequests
-                : PageMessages.RequestRates(Format(WritesPerSecond), Format(ReadsPerSecond));
+                ? UiMessages.NoRequests
+                : UiMessages.RequestRates(Format(WritesPerSecond), Format(ReadsPerSecond));
         return requests.DescribeGap() is not { } gap ? rates
             : requests.Measured.IsEmpty ? gap
             : Messages.List(rates, gap);

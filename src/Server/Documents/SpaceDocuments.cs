@@ -1,23 +1,9 @@
-namespace ClustermgrExporter.Documents;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
 
-/// <summary>The capacity and disk counts of one node type, as reported by the leader.</summary>
-internal sealed class NodeTypeDocument(DiskAnalysis analysis, string nodeType, SpaceReading space)
-{
-    public string NodeType => nodeType;
-    public long? TotalBytes => space.Total;
-    public long? FreeBytes => space.Free;
-    public long? UsedBytes => space.Used;
-    public long? WritableBytes => space.Writable;
-    public long? ReadonlyBytes => space.Readonly;
-    public long? ReservedBytes => space.Reserved;
-    public long? Nodes => space.Nodes;
-    public long? Disks => space.Disks;
-    public IEnumerable<IdcDocument> Idcs =>
-        space.Idcs.Select(idc => new IdcDocument(
-            idc,
-            nodeType == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null
-        ));
-}
+namespace ClustermgrExporter.Documents;
 
 /// <summary>The disk counts of one IDC. A disk can be counted in more than one state.</summary>
 internal sealed class IdcDocument(IdcReading idc, IdcReserve? reserve)
@@ -36,14 +22,6 @@ internal sealed class IdcDocument(IdcReading idc, IdcReserve? reserve)
     public long? Chunks => idc.Chunks;
     public long? ChunksFree => idc.ChunksFree;
     public long? ChunksUsable => reserve?.Usable;
-}
-
-/// <summary>The disks whose state is not normal, such as broken or repairing disks.</summary>
-internal sealed class AbnormalDisksDocument(ClusterSnapshot snapshot)
-{
-    public string? ReadAt => JsonText.FormatTime(snapshot.ToWallClock(snapshot.Disks.ReadAt));
-    public bool Truncated => snapshot.Disks.Truncated;
-    public IEnumerable<DiskDocument> Rows => snapshot.Disks.Disks.Select(record => new DiskDocument(snapshot, record));
 }
 
 internal sealed class DiskDocument(ClusterSnapshot snapshot, DiskRecord record)

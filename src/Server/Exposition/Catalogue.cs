@@ -1,3 +1,4 @@
+using Clustermgr.Analysis;
 using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Exposition;

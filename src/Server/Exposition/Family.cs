@@ -1,16 +1,6 @@
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Exposition;
-
-internal enum MetricType
-{
-    Gauge,
-    Counter,
-
-    /// <summary>A metric whose value is always 1. Prometheus text format 0.0.4 has no info type and uses a
-    /// gauge.</summary>
-    Info,
-
-    Histogram,
-}
 
 internal sealed class Family
 {
@@ -71,5 +61,3 @@ internal sealed class Family
 
     public ReadOnlySpan<byte> BeforeValue => _beforeValue;
 }
-
-internal sealed record FamilyRenderer<T>(Family Family, Action<LineWriter, T> Write);

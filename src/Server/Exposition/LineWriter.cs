@@ -1,4 +1,6 @@
 using System.Buffers;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Exposition;
 
@@ -89,13 +91,4 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
 
     /// <summary>Encodes an unpaired surrogate as U+FFFD, because strict parsers reject invalid UTF-8.</summary>
     private void AppendLabel(string value) => Encoding.UTF8.GetBytes(LabelText.Escape(value), _lines);
-}
-
-internal static class LabelText
-{
-    /// <summary>Escapes a label value for the Prometheus text format, OpenMetrics, or a quoted PromQL string.</summary>
-    public static string Escape(string value) =>
-        !value.AsSpan().ContainsAny('\\', '"', '\n')
-            ? value
-            : value.Replace(@"\", @"\\").Replace("\"", "\\\"").Replace("\n", @"\n");
 }

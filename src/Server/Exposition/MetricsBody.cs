@@ -1,10 +1,12 @@
+using Clustermgr.Analysis.Incidents;
 using ClustermgrExporter.Exposition.Families;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Exposition;
 
 /// <summary>The body of a /metrics response. Samples of all clusters are grouped by metric family, as the exposition
 /// formats require. The exporter's own metrics come last.</summary>
-internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, ExporterLines exporterLines)
+internal sealed class MetricsBody(ImmutableArray<ClusterStatus> clusters, ExporterLines exporterLines)
 {
     /// <summary>Makes many small writes, so a stream with costly writes should be buffered.</summary>
     public void WriteTo(Stream target, MetricsFormat format)
@@ -18,7 +20,7 @@ internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, Exporter
         Write(PageFamilies.Tickets, cluster => cluster.Tickets);
         target.Write(exporterLines.GetText(format));
 
-        void Write<T>(FamilyRenderer<T> family, Func<ClusterPage, T> select)
+        void Write<T>(FamilyRenderer<T> family, Func<ClusterStatus, T> select)
         {
             var headed = false;
             foreach (var cluster in scraped)
@@ -34,19 +36,4 @@ internal sealed class MetricsBody(ImmutableArray<ClusterPage> clusters, Exporter
             }
         }
     }
-}
-
-/// <param name="openMetrics">The OpenMetrics text, including the final "# EOF".</param>
-internal sealed class ExporterLines(byte[] text, byte[] openMetrics)
-{
-    public byte[] GetText(MetricsFormat format) => format == MetricsFormat.OpenMetrics1 ? openMetrics : text;
-}
-
-/// <summary>The exposition formats: Prometheus text 0.0.4 and OpenMetrics 1.0.0. Sample lines are the same in
-/// both.</summary>
-internal enum MetricsFormat
-{
-    Text004,
-
-    OpenMetrics1,
 }

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
@@ -58,7 +59,7 @@ public static class ClustermgrExporterExtensions
     public static IEndpointConventionBuilder MapClustermgrExporter(this IEndpointRouteBuilder endpoints)
     {
         var exporter =
-            endpoints.ServiceProvider.GetService<PageRouter>()
+            endpoints.ServiceProvider.GetService<WebEndpoints>()
             ?? throw new InvalidOperationException(
                 "call builder.AddClustermgrExporter(options) before app.MapClustermgrExporter()"
             );

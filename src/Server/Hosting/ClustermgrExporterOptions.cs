@@ -1,3 +1,6 @@
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Hosting;
 
 public sealed class ClustermgrExporterOptions

@@ -1,4 +1,7 @@
 using System.Runtime.InteropServices;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Hosting;
 

@@ -1,4 +1,13 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Collection;
 using Clustermgr.Timing;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Storage;
+using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.Extensions.DependencyInjection;
@@ -66,7 +75,7 @@ internal static class ExporterServices
         );
         Add(
             (all, setup) =>
-                new PageRouter(
+                new WebEndpoints(
                     setup.Options,
                     all.Get<ClusterRegistry>(),
                     all.Get<ExporterMetrics>(),
@@ -136,7 +145,7 @@ internal static class ExporterServices
             {
                 var served = ExporterServer.GetUrl(server!);
                 config.Peers.OwnUrl = new(served, $"{setup.Options.RoutePrefix}/");
-                url = setup.Options.GetPageUrl(served);
+                url = setup.Options.GetBaseUrl(served);
             }
             rules.Page = url ?? rules.Page;
             telemetry.Url = url?.AbsoluteUri.TrimEnd('/');

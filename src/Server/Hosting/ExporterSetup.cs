@@ -1,3 +1,6 @@
+using Clustermgr.Configuration;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Hosting;
 
 /// <summary>The inputs of the exporter's services. The log and the clock are not registered by their own types, which

@@ -1,3 +1,5 @@
+using Clustermgr.Client;
+
 namespace ClustermgrExporter.Hosting;
 
 /// <summary>DNS lookups block thread pool threads, and the pool grows slowly. Raising its minimum size keeps threads

@@ -1,3 +1,5 @@
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Hosting;
 
 /// <summary>Detects stalled polling, which would make the exporter serve stale data forever.</summary>

@@ -1,3 +1,6 @@
+using Clustermgr.Configuration;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Access;
 using Microsoft.Extensions.DependencyInjection;

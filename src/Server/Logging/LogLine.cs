@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
 using Serilog.Formatting.Display;
 using Serilog.Parsing;
 

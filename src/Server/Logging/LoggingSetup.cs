@@ -1,13 +1,8 @@
+using ClustermgrExporter.Web.Reports;
 using Serilog.Core;
 using Serilog.Formatting;
 
 namespace ClustermgrExporter.Logging;
-
-internal enum LogFormat
-{
-    Logfmt,
-    Json,
-}
 
 internal static class LoggingSetup
 {
@@ -45,28 +40,4 @@ internal static class LoggingSetup
             // If this category is enabled, ASP.NET Core creates an unused trace activity for every request.
             .MinimumLevel.Override("Microsoft.AspNetCore.Hosting.Diagnostics", LevelAlias.Off);
     }
-}
-
-/// <summary>Logs every request to a member at debug level. Other levels log only state changes.</summary>
-internal static class RequestLog
-{
-    public static RequestObserver? CreateObserver(ILogger log) =>
-        !log.IsEnabled(LogEventLevel.Debug)
-            ? null
-            : (in request) =>
-            {
-                var line = log.ForContext("cluster", request.Cluster)
-                    .ForContext("member", request.Member)
-                    .ForContext("seconds", request.Took.TotalSeconds)
-                    .ForContext("outcome", LabelNames.ToLabel(request.Outcome));
-                var endpoint = LabelNames.ToLabel(request.Endpoint);
-                if (request.Detail.Length > 0)
-                {
-                    line.Debug("asked for {Endpoint:l}: {Detail:l}", endpoint, request.Detail);
-                }
-                else
-                {
-                    line.Debug("asked for {Endpoint:l}", endpoint);
-                }
-            };
 }

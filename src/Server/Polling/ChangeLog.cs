@@ -1,4 +1,7 @@
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Timing;
+using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Polling;
 

@@ -1,3 +1,6 @@
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Polling;
 
 /// <summary>Schedules the polls of one cluster. Each member's /stat and each other data source has its own loop, so a

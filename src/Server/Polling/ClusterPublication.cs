@@ -1,3 +1,9 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Polling;
 
 /// <summary>Publishes the latest state of one cluster with a single volatile write, so that readers never wait for a
@@ -5,7 +11,7 @@ namespace ClustermgrExporter.Polling;
 internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory history, ChangeLog changes)
 {
     private readonly Lock _publishing = new();
-    private volatile ClusterPage _page = new(start, changes.LogFault);
+    private volatile ClusterStatus _status = new(start, changes.LogFault);
     private volatile bool _hasChanged = true;
 
     /// <summary>The alerts of the last rule evaluation, not counting previews.</summary>
@@ -19,15 +25,15 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         init
         {
             _evaluated = value?._evaluated;
-            _page = _page with { Evaluated = value?.Page.Evaluated, Tickets = value?.Page.Tickets ?? [] };
+            _status = _status with { Evaluated = value?.Status.Evaluated, Tickets = value?.Status.Tickets ?? [] };
         }
     }
 
-    public ClusterPage Page => _page;
+    public ClusterStatus Status => _status;
 
-    public ClusterSnapshot Snapshot => _page.Analysis.Snapshot;
+    public ClusterSnapshot Snapshot => _status.Analysis.Snapshot;
 
-    public ClusterAnalysis Analysis => _page.Analysis;
+    public ClusterAnalysis Analysis => _status.Analysis;
 
     public ClusterHistory History => history;
 
@@ -41,7 +47,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         }
         lock (_publishing)
         {
-            _page = _page with { Analysis = after };
+            _status = _status with { Analysis = after };
             Record(found);
         }
         _hasChanged |= found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;
@@ -61,11 +67,11 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
             {
                 Record(AlertChanges.Between(_evaluated, alerts));
                 _evaluated = alerts;
-                Record(AlertChanges.Between(_paged, _paged = _page.Analysis.Paging));
-                _page = _page with { Tickets = Ticket.From(alerts, _page.Tickets, Snapshot.At) };
-                History.Incidents.Record(_page.Analysis, alerts.Alerts, History);
+                Record(AlertChanges.Between(_paged, _paged = _status.Analysis.Paging));
+                _status = _status with { Tickets = Ticket.From(alerts, _status.Tickets, Snapshot.At) };
+                History.Incidents.Record(_status.Analysis, alerts.Alerts, History);
             }
-            _page = _page with { Evaluated = alerts };
+            _status = _status with { Evaluated = alerts };
         }
     }
 

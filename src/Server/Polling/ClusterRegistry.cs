@@ -1,6 +1,17 @@
 using System.Numerics;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
 using ClustermgrExporter.Access;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Logging;
+using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Polling;
 
@@ -69,7 +80,7 @@ internal sealed class ClusterRegistry(
     /// <summary>The faults that the previous process saved, until the first pollers have taken them over.</summary>
     public ImmutableArray<SavedFaults> Restored { private get; set; } = [];
 
-    public PageLinks Links { get; private set; } = new();
+    public SiteLinks Links { get; private set; } = new();
 
     /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>
     public IEnumerable<(string Problem, string Reason)> FindProblems() =>
@@ -86,7 +97,7 @@ internal sealed class ClusterRegistry(
         $"no cluster {Quoted.From(name)} is configured"
         + WordSuggestion.Hint(name, Clusters.Select(poller => poller.Cluster.Name), listing);
 
-    public ImmutableArray<ClusterPage> Pages => [.. Clusters.Select(poller => poller.Publication.Page)];
+    public ImmutableArray<ClusterStatus> Statuses => [.. Clusters.Select(poller => poller.Publication.Status)];
 
     /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>
     public ImmutableArray<ClusterEvent> Events(ClusterPoller? selected, ulong after, int limit)
@@ -144,7 +155,7 @@ internal sealed class ClusterRegistry(
         Incidents.Keep(_pollers.Keys);
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);
         var unwatched = change
-            .Removed.Select(removed => old[removed].Poller.Publication.Page)
+            .Removed.Select(removed => old[removed].Poller.Publication.Status)
             .Where(last => last.Alerts.Any(alert => alert is { FiresAt: null } or { Severity: Severity.Page }))
             .ToList();
         unwatched.ForEach(LogUnwatched);
@@ -181,7 +192,7 @@ internal sealed class ClusterRegistry(
     }
 
     /// <summary>Warns that the alerts of a removed cluster will resolve although nothing was fixed.</summary>
-    private void LogUnwatched(ClusterPage last)
+    private void LogUnwatched(ClusterStatus last)
     {
         log.ForContext("cluster", last.Snapshot.Cluster)
             .Warning(

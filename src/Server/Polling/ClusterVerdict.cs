@@ -1,13 +1,9 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Alerting;
+
 namespace ClustermgrExporter.Polling;
-
-internal enum VerdictKind
-{
-    Healthy,
-    Findings,
-
-    /// <summary>The state is unknown: polls are incomplete, no member responds, or an alert rule failed.</summary>
-    Unknown,
-}
 
 internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
 {
@@ -18,26 +14,26 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
     public string Text => $"{Words}";
 
     /// <summary>Derives the verdict. Missing data makes it unknown, regardless of which alerts fire.</summary>
-    public static ClusterVerdict FromPage(ClusterPage page)
+    public static ClusterVerdict FromStatus(ClusterStatus status)
     {
-        var analysis = page.Analysis;
+        var analysis = status.Analysis;
         var sidecar = analysis.Snapshot.Settings.Sidecar;
-        var rules = page.Evaluated ?? AlertList.None;
+        var rules = status.Evaluated ?? AlertList.None;
         var alerts = rules.Alerts.RemoveAll(alert =>
             !rules.IsOneOffCheck && alert.IsLongPending(analysis.Snapshot.WallClockAt)
         );
         var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
-        if (FindUnknownReason(page, sidecar, alerts.IsEmpty) is { } reason)
+        if (FindUnknownReason(status, sidecar, alerts.IsEmpty) is { } reason)
         {
-            return new(VerdictKind.Unknown, worst ?? PageMessages.CannotTell(reason));
+            return new(VerdictKind.Unknown, worst ?? UiMessages.Undetermined(reason));
         }
         if (alerts.IsEmpty && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
             return new(
                 VerdictKind.Healthy,
-                rules.Alerts is { IsEmpty: false, Length: var distant } ? PageMessages.NothingWrongNow(Pending(distant))
-                    : sidecar ? PageMessages.OthersUnknown(Counted(analysis.Snapshot.Members.Length, "member"))
-                    : PageMessages.Healthy
+                rules.Alerts is { IsEmpty: false, Length: var distant } ? UiMessages.NothingWrongNow(Pending(distant))
+                    : sidecar ? UiMessages.OthersUnknown(Counted(analysis.Snapshot.Members.Length, "member"))
+                    : UiMessages.Healthy
             );
         }
         if (worst is not null)
@@ -48,35 +44,35 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         var pages = firing.Count(alert => alert.Severity == Severity.Page);
         var tickets = firing.Length - pages;
         var now =
-            pages > 0 && tickets > 0 ? PageMessages.And(Counted(pages, "page"), Counted(tickets, "ticket"))
+            pages > 0 && tickets > 0 ? UiMessages.And(Counted(pages, "page"), Counted(tickets, "ticket"))
             : pages > 0 ? Counted(pages, "page")
             : tickets > 0 ? Counted(tickets, "ticket")
             : null;
-        if (page.IsOver)
+        if (status.IsOver)
         {
-            return new(VerdictKind.Findings, PageMessages.RecoveredStillFiring(now!));
+            return new(VerdictKind.Findings, UiMessages.RecoveredStillFiring(now!));
         }
         var pending = rules.Alerts.Length - firing.Length;
         Message?[] parts = [now, pending == 0 ? null : Pending(pending)];
-        return new(VerdictKind.Findings, parts.OfType<Message>().Aggregate(PageMessages.NotHealthy, Messages.List));
+        return new(VerdictKind.Findings, parts.OfType<Message>().Aggregate(UiMessages.NotHealthy, Messages.List));
     }
 
     private static Message Counted(int number, string noun) =>
         Message.ForCount(number, noun, Pluralizer.Count(number, noun));
 
-    private static Message Pending(int alerts) => PageMessages.AlertsPending(Counted(alerts, "alert"));
+    private static Message Pending(int alerts) => UiMessages.AlertsPending(Counted(alerts, "alert"));
 
     /// <summary>Returns why the cluster's status cannot be determined, or null if it can.</summary>
-    private static Message? FindUnknownReason(ClusterPage page, bool sidecar, bool isNothingFound) =>
-        page.Analysis.Snapshot.AreAllMembersDown
-            ? (sidecar ? PageMessages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
-        : !page.Snapshot.PolledOnce ? PageMessages.NotPolledInTime
-        : page.Evaluated is not { } rules ? PageMessages.RulesNotEvaluated
-        : rules.Failure.Length > 0 ? PageMessages.RuleFailed(rules.Failure)
+    private static Message? FindUnknownReason(ClusterStatus status, bool sidecar, bool isNothingFound) =>
+        status.Analysis.Snapshot.AreAllMembersDown
+            ? (sidecar ? UiMessages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
+        : !status.Snapshot.PolledOnce ? UiMessages.NotPolledInTime
+        : status.Evaluated is not { } rules ? UiMessages.RulesNotEvaluated
+        : rules.Failure.Length > 0 ? UiMessages.RuleFailed(rules.Failure)
         : !isNothingFound ? null
-        : sidecar && page.Snapshot.LinearizableReadUp is false ? PageMessages.NoQuorumUnpolled
-        : !sidecar && page.Analysis is { Raft.Leader.Up: true, Raft.QuorumMargin: null, Raft.Peers.IsEmpty: false }
-            ? PageMessages.VoterUnpolled
-        : ForeignMembers.DescribeDoubt(page.Snapshot) is { } foreign ? Message.Verbatim(foreign)
+        : sidecar && status.Snapshot.LinearizableReadUp is false ? UiMessages.NoQuorumUnpolled
+        : !sidecar && status.Analysis is { Raft.Leader.Up: true, Raft.QuorumMargin: null, Raft.Peers.IsEmpty: false }
+            ? UiMessages.VoterUnpolled
+        : ForeignMembers.DescribeDoubt(status.Snapshot) is { } foreign ? Message.Verbatim(foreign)
         : null;
 }

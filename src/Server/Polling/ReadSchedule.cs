@@ -1,14 +1,20 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Volumes;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Polling;
 
 /// <param name="earlyReads">The number of early reads since the last regular one.</param>
 internal delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
-
-/// <param name="ReadAsync">Returns true if everything was read.</param>
-internal sealed record RepeatedRead(TimeSpan Interval, Func<CancellationToken, Task<bool>> ReadAsync, EarlyRead IsDue)
-{
-    /// <summary>How long after each tick the read starts, so that it sees the responses of the other reads.</summary>
-    public TimeSpan Delay { get; init; }
-}
 
 /// <summary>When each source of a cluster is read. /stat is not listed: it is read first, and shows which member to
 /// query for the rest.</summary>

@@ -1,5 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Storage;
 
@@ -66,15 +69,3 @@ internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry regist
         }
     }
 }
-
-internal sealed record FaultDocument(int Version, ImmutableArray<SavedFaults> Clusters);
-
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    UseStringEnumConverter = true,
-    RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true
-)]
-[JsonSerializable(typeof(FaultDocument))]
-internal sealed partial class FaultJson : JsonSerializerContext;

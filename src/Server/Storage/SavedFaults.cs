@@ -1,3 +1,8 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Storage;
 
 /// <summary>The faults of a cluster that a new process could not find again. Times are wall-clock times.</summary>

@@ -1,3 +1,7 @@
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Storage;
 
 /// <summary>The directory given by --storage.path. An unreadable file is never overwritten. Each problem is logged

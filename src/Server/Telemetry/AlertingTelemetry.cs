@@ -1,3 +1,5 @@
+using Clustermgr.Client;
+
 namespace ClustermgrExporter.Telemetry;
 
 internal sealed class AlertingTelemetry
@@ -43,12 +45,4 @@ internal sealed class AlertingTelemetry
     }
 
     public void SetQueueLength(string alertmanager, int alerts) => Waiting[alertmanager] = alerts;
-}
-
-/// <summary>The result of one evaluation: all pending and firing alerts except the watchdog.</summary>
-/// <param name="Sends">Whether the exporter sends alerts: false while it stands by because it is being scraped, and
-/// null if alerting is disabled.</param>
-internal sealed record AlertingView(bool? Sends, DateTimeOffset At, ImmutableArray<Alert> Alerts, int SkippedRules = 0)
-{
-    public int Firing => Alerts.Count(alert => alert.FiresAt is null);
 }

@@ -1,3 +1,5 @@
+using ClustermgrExporter.Exposition;
+
 namespace ClustermgrExporter.Telemetry;
 
 /// <summary>Caches the exporter's own rendered metrics for one second, because reading /proc is a large part of the

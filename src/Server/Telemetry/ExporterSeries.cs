@@ -1,17 +1,8 @@
-namespace ClustermgrExporter.Telemetry;
+using Clustermgr.Client;
+using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Polling;
 
-/// <param name="Process">The process statistics; null if /proc is unavailable.</param>
-/// <param name="LastScrape">The time of the last scrape; null before the first.</param>
-internal sealed record ExporterReading(
-    ConfigState Config,
-    ProcessReading? Process,
-    AlertingTelemetry Alerting,
-    string? Url,
-    double? RulesVersion,
-    DateTimeOffset? CertificateExpiresAt,
-    DateTimeOffset? LastScrape,
-    ImmutableArray<(string Problem, string Reason)> Problems
-);
+namespace ClustermgrExporter.Telemetry;
 
 /// <summary>Defines the exporter's own metrics, in the order in which they appear on /metrics.</summary>
 internal static class ExporterSeries

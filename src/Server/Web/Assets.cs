@@ -1,3 +1,5 @@
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Web;
 
 internal static class Assets

@@ -1,3 +1,7 @@
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Telemetry;
 using Microsoft.Extensions.Primitives;
 
 namespace ClustermgrExporter.Web;
@@ -30,7 +34,7 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
         }
         return FindUnknown(names) is { } unknown
             ? WriteUnknownAsync(context, unknown)
-            : new MetricsEndpoint(() => Pages(names), exporter).InvokeAsync(context);
+            : new MetricsEndpoint(() => Statuses(names), exporter).InvokeAsync(context);
     }
 
     /// <summary>Serves /probe?cluster=NAME. Waits for a new cluster's first poll, up to the scrape timeout.</summary>
@@ -54,7 +58,9 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
             return;
         }
         await WaitForFirstPollAsync(context, names[0]!);
-        await new MetricsEndpoint(() => Pages(names), exporter, last: () => ProbeLines(names[0]!)).InvokeAsync(context);
+        await new MetricsEndpoint(() => Statuses(names), exporter, last: () => ProbeLines(names[0]!)).InvokeAsync(
+            context
+        );
     }
 
     /// <summary>Renders the end of a /probe response: probe_success, and the exporter's URL for links in alerts. A
@@ -99,12 +105,12 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
 
     /// <summary>Returns the state of the named clusters, skipping duplicates and clusters that a reload has
     /// removed.</summary>
-    private ImmutableArray<ClusterPage> Pages(StringValues names) =>
+    private ImmutableArray<ClusterStatus> Statuses(StringValues names) =>
         [
             .. names
                 .Distinct(StringComparer.Ordinal)
-                .Select(name => registry.Find(name!)?.Publication.Page)
-                .OfType<ClusterPage>(),
+                .Select(name => registry.Find(name!)?.Publication.Status)
+                .OfType<ClusterStatus>(),
         ];
 
     private string? FindUnknown(StringValues names) =>

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Configuration;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 

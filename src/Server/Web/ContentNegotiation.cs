@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Exposition;
 using Microsoft.Net.Http.Headers;
 
 namespace ClustermgrExporter.Web;

@@ -1,3 +1,6 @@
+using Clustermgr.Client;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web.Access;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -77,7 +80,7 @@ internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
         try
         {
             var (site, telemetry) = (
-                app.Services.GetRequiredService<PageRouter>(),
+                app.Services.GetRequiredService<WebEndpoints>(),
                 app.Services.GetRequiredService<ExporterTelemetry>()
             );
             telemetry.CertificateExpiry = () => access.Config.Tls?.Certificate.TargetCertificate.NotAfter;

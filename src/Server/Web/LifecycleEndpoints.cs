@@ -1,3 +1,8 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Web;
 
 /// <summary>The health, readiness and reload endpoints under /-/, as in Prometheus.</summary>

@@ -1,5 +1,8 @@
 using System.IO.Compression;
 using System.IO.Pipelines;
+using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Web;
 
@@ -7,7 +10,7 @@ namespace ClustermgrExporter.Web;
 /// <param name="whole">True for the endpoint that serves all clusters.</param>
 /// <param name="last">Returns the final lines of the response; default: the exporter's own metrics.</param>
 internal sealed class MetricsEndpoint(
-    Func<ImmutableArray<ClusterPage>> clusters,
+    Func<ImmutableArray<ClusterStatus>> clusters,
     ExporterMetrics exporter,
     bool whole = false,
     Func<ExporterLines>? last = null

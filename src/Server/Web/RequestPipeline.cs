@@ -1,4 +1,8 @@
 using System.Diagnostics;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web.Access;
 using Microsoft.AspNetCore.Builder;
 using Prometheus;
@@ -13,7 +17,7 @@ internal static class RequestPipeline
     /// measures them and they can arrive thousands of times per second.</summary>
     public static void Configure(
         WebApplication app,
-        PageRouter site,
+        WebEndpoints site,
         ExporterTelemetry telemetry,
         ILogger log,
         AccessGate access,

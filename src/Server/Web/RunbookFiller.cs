@@ -1,3 +1,11 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Documents;
+
 namespace ClustermgrExporter.Web;
 
 /// <summary>Replaces the placeholders in runbook commands with a cluster's name, addresses and disks.</summary>

@@ -6,7 +6,7 @@ internal static class RunbookText
 
     public static string Read(bool isChinese)
     {
-        var english = Assets.ReadText(PagePaths.RunbooksFile);
+        var english = Assets.ReadText(WebPaths.RunbooksFile);
         if (!isChinese)
         {
             return english;

@@ -1,3 +1,13 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Services;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Web;
 
 /// <summary>Serves /sd for Prometheus HTTP service discovery, with one target per cluster. Each target is this exporter
@@ -29,7 +39,7 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
         }
         // Prefer the external URL's path, because a reverse proxy may use a different prefix than this server.
         var prefix = options.ExternalUrl?.AbsolutePath.TrimEnd('/') ?? context.Request.PathBase.Value ?? "";
-        var path = asked == "probe" ? PagePaths.Probe : options.TelemetryPath;
+        var path = asked == "probe" ? WebPaths.Probe : options.TelemetryPath;
         SdTarget[] targets =
         [
             .. registry.Clusters.Select(poller =>
@@ -155,6 +165,3 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
             );
     }
 }
-
-/// <summary>A target group in the Prometheus HTTP service discovery format.</summary>
-internal sealed record SdTarget(string[] Targets, SortedDictionary<string, string> Labels);

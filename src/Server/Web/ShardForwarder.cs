@@ -1,3 +1,8 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Html;
+
 namespace ClustermgrExporter.Web;
 
 /// <summary>Fetches a cluster's web pages from the shard that polls it, so that links work through one
@@ -61,7 +66,7 @@ internal sealed class ShardForwarder(string? shardUrl, Func<ClusterShare?> getSh
         {
             // A runbook is needed most while its shard is down.
             await (
-                context.Request.Path == PagePaths.Status
+                context.Request.Path == WebPaths.Status
                     ? PlainText.WriteAsync(
                         context,
                         StatusCodes.Status502BadGateway,

@@ -61,13 +61,3 @@ internal sealed class StaticResponse(string type, byte[] bytes)
         return target.ToArray();
     }
 }
-
-internal static class PlainText
-{
-    public static Task WriteAsync(HttpContext context, int status, string text) =>
-        new StaticResponse("text/plain; charset=utf-8", Encoding.UTF8.GetBytes(text))
-        {
-            Status = status,
-            CacheControl = "no-store",
-        }.WriteAsync(context);
-}

@@ -40,7 +40,7 @@ public sealed class MemberHealthTests
         ["is hung, and inactive in two readings"] = new(
             Silent(Unresponsiveness.Hangs, inactiveReadings: 2),
             HttpState.Hung,
-            RaftStanding.Unheard,
+            RaftStanding.Unreachable,
             BlocksHeartbeats: true
         ),
         ["is hung in a quorum that works"] = new(
@@ -54,7 +54,7 @@ public sealed class MemberHealthTests
         ["is hung, and its leader is down"] = new(
             Silent(Unresponsiveness.Hangs, inactiveReadings: 0).Fails(0, Outcome.Refused),
             HttpState.Hung,
-            RaftStanding.Unheard,
+            RaftStanding.Unreachable,
             BlocksHeartbeats: true
         ),
         ["is hung, and has just been elected"] = new(
@@ -70,13 +70,13 @@ public sealed class MemberHealthTests
         ["has been unreachable for 959 s"] = new(
             Silent(Unresponsiveness.Unreachable, inactiveReadings: 2, at: 959),
             HttpState.Unreachable,
-            RaftStanding.Unheard,
+            RaftStanding.Unreachable,
             BlocksHeartbeats: true
         ),
         ["has been unreachable for 960 s"] = new(
             Silent(Unresponsiveness.Unreachable, inactiveReadings: 2, at: 960),
             HttpState.Unreachable,
-            RaftStanding.Unheard
+            RaftStanding.Unreachable
         ),
     };
 

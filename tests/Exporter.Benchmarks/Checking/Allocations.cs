@@ -59,7 +59,7 @@ internal static class Allocations
         var own = new ExporterLines([], []);
         return Measure(() =>
         {
-            if (Compress(new MetricsBody([new ClusterPage(analysis)], own)) == 0)
+            if (Compress(new MetricsBody([new ClusterStatus(analysis)], own)) == 0)
             {
                 throw new InvalidOperationException("nothing was compressed");
             }

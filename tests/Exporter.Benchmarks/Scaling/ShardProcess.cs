@@ -48,7 +48,7 @@ internal static partial class ShardProcess
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         await using var app = builder.Build();
         var own = new ExporterMetrics(telemetry, TimeProvider.System);
-        app.Run(new MetricsEndpoint(() => registry.Pages, own).InvokeAsync);
+        app.Run(new MetricsEndpoint(() => registry.Statuses, own).InvokeAsync);
         await app.StartAsync(ct);
         Console.WriteLine(app.Urls.Single());
         try

@@ -97,19 +97,19 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
     public Task<string> TextAsync(string path, CancellationToken ct) => _http.GetStringAsync(path, ct);
 
     /// <summary>Scrapes /metrics and parses the response strictly.</summary>
-    public async Task<ScrapedPage> ScrapeAsync(CancellationToken ct) =>
+    public async Task<ScrapedMetrics> ScrapeAsync(CancellationToken ct) =>
         ExpositionParser.Parse(await _http.GetByteArrayAsync(Metrics, ct), MetricsFormat.Text004);
 
     /// <summary>Scrapes repeatedly until the metrics satisfy the condition, for at most
     /// <paramref name="bound"/>.</summary>
-    public async Task<ScrapedPage> ScrapeUntilAsync(
+    public async Task<ScrapedMetrics> ScrapeUntilAsync(
         string what,
-        Func<ScrapedPage, bool> holds,
+        Func<ScrapedMetrics, bool> holds,
         CancellationToken ct,
         TimeSpan? bound = null
     )
     {
-        ScrapedPage? last = null;
+        ScrapedMetrics? last = null;
         return await Eventually.FindAsync(
             bound ?? Patience,
             what,

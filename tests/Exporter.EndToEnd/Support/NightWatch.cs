@@ -1,12 +1,5 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-internal enum RestartedProgram
-{
-    Exporter,
-    Prometheus,
-    Alertmanager,
-}
-
 /// <summary>One monitoring setup for NightTests: the exporters of a cluster, and their alerting pipeline.</summary>
 internal sealed class NightWatch : IAsyncDisposable
 {

@@ -59,13 +59,3 @@ internal sealed record NotifiedAlert(
 {
     public DateTimeOffset FiredAt { get; init; }
 }
-
-internal static class AlertNames
-{
-    private const string Prefix = "Clustermgr";
-
-    public static string Short(string name) =>
-        name.StartsWith(Prefix, StringComparison.Ordinal) ? name[Prefix.Length..] : name;
-
-    public static string Long(string name) => Prefix + name;
-}

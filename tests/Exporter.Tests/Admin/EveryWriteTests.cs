@@ -15,7 +15,7 @@ public sealed class EveryWriteTests : IDisposable
 
     /// <summary>Each row has a command, the state reported if its write has no effect, and the suggested command for
     /// checking that state.</summary>
-    public static TheoryData<string, string, string> Verbs =>
+    public static TheoryData<string, string, string> Commands =>
         new()
         {
             { "task disable disk_repair", "disk_repair is \"true\" (enabled)", "task list" },
@@ -33,10 +33,10 @@ public sealed class EveryWriteTests : IDisposable
             },
         };
 
-    public static IEnumerable<string> Lines => Verbs.Select(row => row.Data.Item1);
+    public static IEnumerable<string> Lines => Commands.Select(row => row.Data.Item1);
 
     [Theory]
-    [MemberData(nameof(Verbs))]
+    [MemberData(nameof(Commands))]
     public void WriteIsRefusedWithoutAQuorumEvenWithForce(string verb, string _, string _1)
     {
         foreach (var broken in (string[])["kill 2; kill 3", "start 2; start 3; hang 2; hang 3", "isolate 2; isolate 3"])
@@ -50,7 +50,7 @@ public sealed class EveryWriteTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Verbs))]
+    [MemberData(nameof(Commands))]
     public void WriteIsReportedAsUnconfirmedWhenHttp200HasNoEffect(string verb, string seen, string look)
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.Ignore });
@@ -65,7 +65,7 @@ public sealed class EveryWriteTests : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Verbs))]
+    [MemberData(nameof(Commands))]
     public void WriteIsVerifiedAndNotRetriedAfterAConnectionReset(string verb, string seen, string look)
     {
         _acted.Cluster.SetFaults(1, new MemberFaults { Writes = WriteFault.CutBefore });

@@ -89,7 +89,7 @@ public sealed class FlagOrderTests : IDisposable
     {
         var (exit, _, error) = _acted.Run(call.Replace("FLAG", Staging, StringComparison.Ordinal));
 
-        Assert.Equal(AdminResult.CannotTell, exit);
+        Assert.Equal(AdminResult.Undetermined, exit);
         Assert.StartsWith($"{flag} is given with two different values; keep one\n", error, StringComparison.Ordinal);
         Assert.Equal(0, _acted.Cluster.WritesReceived);
     }

@@ -83,7 +83,7 @@ public sealed class StrangerTests : IDisposable
     {
         StartStranger("10.0.0.9:9999");
         var (exit, _, error) = Run(verb, Follower);
-        Assert.Equal(AdminResult.CannotTell, exit);
+        Assert.Equal(AdminResult.Undetermined, exit);
         Assert.Contains(
             "cannot tell: 10.0.0.2:9998 (node 2) names node 1 as its leader in term 7, at 10.0.0.9:9999",
             error,

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// <param name="Name">Also names the incident's section in timelines.txt.</param>
 /// <param name="Lasts">Duration, for example "12:00" or "6:00:00".</param>
 /// <param name="Raises">Alert names without the "Clustermgr" prefix; empty if no alert may fire.</param>
-internal sealed record AlertIncident(string Name, string Lasts, string[] Raises, Action<IncidentRun> Tell)
+internal sealed record AlertIncident(string Name, string Lasts, string[] Raises, Action<IncidentRun> Script)
 {
     private static readonly string[] OutageSymptoms =
     [

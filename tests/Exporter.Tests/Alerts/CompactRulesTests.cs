@@ -172,6 +172,6 @@ public sealed class CompactRulesTests
     internal static InputSeries Play(int minutes, string steps, string settings, Action<IncidentRun>? more = null)
     {
         var incident = IncidentTable.Create(["incident", $"{minutes}:00", "", steps, settings]);
-        return IncidentRun.Play(incident with { Tell = incident.Tell + more }, incident.Watching);
+        return IncidentRun.Play(incident with { Script = incident.Script + more }, incident.Watching);
     }
 }

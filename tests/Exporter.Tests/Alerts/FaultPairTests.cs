@@ -119,6 +119,6 @@ public sealed class FaultPairTests
     private static InputSeries Play(int minutes, string steps, Action<IncidentRun> more)
     {
         var incident = IncidentTable.Create(["pair", $"{minutes}:00", "", steps, "canary jobs=120"]);
-        return IncidentRun.Play(incident with { Tell = incident.Tell + more });
+        return IncidentRun.Play(incident with { Script = incident.Script + more });
     }
 }

@@ -204,7 +204,7 @@ public sealed class IncidentTests
             incident with
             {
                 StepSeconds = 5,
-                Tell = incident.Tell + (run => run.At("0:31", () => run.DelayStat(TimeSpan.FromMilliseconds(50)))),
+                Script = incident.Script + (run => run.At("0:31", () => run.DelayStat(TimeSpan.FromMilliseconds(50)))),
             },
             watch: (_, analysis) => titles.AddRange(analysis.Incidents.Select(incident => incident.What))
         );

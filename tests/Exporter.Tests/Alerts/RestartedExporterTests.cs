@@ -90,12 +90,12 @@ public sealed class RestartedExporterTests
         var restarts = GetRestarts(incident, whole).ToList();
         return Played.GetOrAdd(
             $"{incident.Name} {string.Join(' ', restarts)}",
-            _ => IncidentRun.Play(incident with { Tell = Tell })
+            _ => IncidentRun.Play(incident with { Script = Script })
         );
 
-        void Tell(IncidentRun run)
+        void Script(IncidentRun run)
         {
-            incident.Tell(run);
+            incident.Script(run);
             foreach (var at in restarts)
             {
                 run.At($"{at.TotalSeconds}", () => run.Watchers.ForEach(watcher => watcher.Restart(hasStorage: true)));

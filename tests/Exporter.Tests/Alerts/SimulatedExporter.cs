@@ -138,7 +138,7 @@ internal sealed class SimulatedExporter
         _telemetry.FindProblems = () =>
             StorageProblem is null ? Registry.FindProblems() : [("storage", StorageProblem)];
         var own = _telemetry.Collect();
-        var bytes = Samples.Bytes(new MetricsBody(_running.Registry.Pages, own));
+        var bytes = Samples.Bytes(new MetricsBody(_running.Registry.Statuses, own));
         var samples = new Dictionary<string, string>(StringComparer.Ordinal);
         var known = _series.GetAlternateLookup<ReadOnlySpan<char>>();
         foreach (var line in Encoding.UTF8.GetString(bytes).AsSpan().EnumerateLines())

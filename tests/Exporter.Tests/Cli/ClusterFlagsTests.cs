@@ -156,7 +156,7 @@ public sealed class ClusterFlagsTests : IDisposable
         params (string Name, string Value)[] environment
     )
     {
-        var status = new Verb("status", "", [.. flags.All], (_, _) => _ => Task.FromResult(0));
+        var status = new CliCommand("status", "", [.. flags.All], (_, _) => _ => Task.FromResult(0));
         var parse = new RootCommand { status }.Parse(["status", .. args]);
         Assert.Empty(parse.Errors);
         return flags.Load(

@@ -105,7 +105,7 @@ public sealed class LeaderLocatorTests
             ],
             report.Notes
         );
-        Assert.Equal(ExitCodes.CannotTell, new ExitRule(Severity.Ticket).GetCode(report));
+        Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Ticket).GetCode(report));
     }
 
     [Theory]
@@ -154,7 +154,7 @@ public sealed class LeaderLocatorTests
         Assert.Single(report.Analysis.Snapshot.Members);
         Assert.Equal(
             ["LeaderNotListed", "VoterMismatch"],
-            report.Page.Evaluated!.Alerts.Select(finding => finding.Name)
+            report.Status.Evaluated!.Alerts.Select(finding => finding.Name)
         );
         Assert.Empty(report.Notes);
     }

@@ -16,10 +16,10 @@ public sealed class ManPageTests
         var help = HelpText.Generate(Root, columns: null);
 
         Assert.All(
-            Root.Tree.SelectMany(verb => verb.Verbs),
+            Root.Tree.SelectMany(verb => verb.Commands),
             verb => Assert.EndsWith(".", verb.Summary, StringComparison.Ordinal)
         );
-        Assert.All(Root.Verbs, verb => Assert.Matches($"(?m)^  {verb.Name} .*{Regex.Escape(verb.Summary)}$", help));
+        Assert.All(Root.Commands, verb => Assert.Matches($"(?m)^  {verb.Name} .*{Regex.Escape(verb.Summary)}$", help));
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class ManPageTests
         Assert.Equal(0, exit);
         Assert.Contains("clustermgr-exporter 1.2.3", read, StringComparison.Ordinal);
         Assert.All(
-            Root.Tree.Where(verb => !verb.Verbs.Any()),
+            Root.Tree.Where(verb => !verb.Commands.Any()),
             verb => Assert.Contains($"   {verb.Path}", output, StringComparison.Ordinal)
         );
         Assert.All(

@@ -96,7 +96,7 @@ public sealed class StatusPollTests
         );
         Assert.All(
             reports,
-            report => Assert.Contains(report.Page.Evaluated!.Alerts, finding => finding.Name == "MemberDown")
+            report => Assert.Contains(report.Status.Evaluated!.Alerts, finding => finding.Name == "MemberDown")
         );
     }
 
@@ -117,7 +117,7 @@ public sealed class StatusPollTests
             PollingFixture.Cluster("good", "abc")
         );
         Assert.Equal(
-            [ExitCodes.CannotTell, ExitCodes.Findings],
+            [ExitCodes.Undetermined, ExitCodes.Findings],
             reports.Select(report => new ExitRule(Severity.Ticket).GetCode(report))
         );
         Assert.Equal("a:9998", reports[1].Analysis.Raft.Leader?.Name);

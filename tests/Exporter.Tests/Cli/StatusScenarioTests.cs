@@ -50,7 +50,7 @@ public sealed class StatusScenarioTests
         running.Stop();
 
         // Ignore missing alerts that need history, which a single poll lacks (such as the voters before a leader loss).
-        var reported = report.Page.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
+        var reported = report.Status.Evaluated!.Alerts.Select(finding => finding.Name).ToList();
         due.RemoveAll(alert =>
             !reported.Contains(alert.Rule.ShortName)
             && !rules.GetChain(alert.Rule).All(rule => rule.Reads.All(read => !read.NeedsHistory))
@@ -89,7 +89,7 @@ public sealed class StatusScenarioTests
             fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), StatusCliFixture.Config(cluster))
         );
 
-        Assert.Contains("ClientsCannotWrite", report.Page.Evaluated!.Alerts.Select(finding => finding.Name));
+        Assert.Contains("ClientsCannotWrite", report.Status.Evaluated!.Alerts.Select(finding => finding.Name));
     }
 
     /// <summary>A leader occasionally reports healthy peers as inactive for about a second.</summary>
@@ -109,7 +109,7 @@ public sealed class StatusScenarioTests
             )
         );
 
-        Assert.Equal(expected, string.Join(' ', report.Page.Evaluated!.Alerts.Select(finding => finding.Name)));
+        Assert.Equal(expected, string.Join(' ', report.Status.Evaluated!.Alerts.Select(finding => finding.Name)));
     }
 
     /// <summary>The exporter's pending alerts affect the exit code too, however late they will fire.</summary>
@@ -202,7 +202,7 @@ public sealed class StatusScenarioTests
                 Alerts = reported.ForCluster("prod-z0"),
             };
             Assert.Equal("cannot tell, the exporter is rate-limiting requests", report.Verdict.Text);
-            Assert.Equal(ExitCodes.CannotTell, new ExitRule(Severity.Ticket).GetCode(report));
+            Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Ticket).GetCode(report));
         }
     }
 
@@ -221,7 +221,7 @@ public sealed class StatusScenarioTests
             Alerts = Alert("DiskBroken", "prod-z0", "warning"),
         };
 
-        Assert.Equal(ExitCodes.CannotTell, new ExitRule(Severity.Ticket, OnlyFiring: true).GetCode(report));
+        Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Ticket, OnlyFiring: true).GetCode(report));
     }
 
     [Theory]

@@ -179,7 +179,7 @@ public sealed class StatusTextTests
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Page).GetCode(Judge(cluster)));
         cluster.Kill(2);
         cluster.Kill(3);
-        Assert.Equal(ExitCodes.CannotTell, new ExitRule(Severity.Page).GetCode(Judge(cluster)));
+        Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Page).GetCode(Judge(cluster)));
     }
 
     [Fact]
@@ -267,7 +267,7 @@ public sealed class StatusTextTests
             {
                 var report = Judge(named.Cluster).Single();
                 var snapshot = report.Analysis.Snapshot with { Cluster = named.Name };
-                return report with { Page = report.Page with { Analysis = ClusterAnalysis.FromSnapshot(snapshot) } };
+                return report with { Page = report.Status with { Analysis = ClusterAnalysis.FromSnapshot(snapshot) } };
             }),
         ];
 

@@ -148,7 +148,7 @@ public sealed class ServeFlagsTests
     public void HealthcheckDerivesItsUrlFromTheServeFlags(string url, params string[] arguments) =>
         Assert.Equal(
             url,
-            HealthcheckVerb.FindUrl(
+            HealthcheckCommand.FindUrl(
                 arguments,
                 new Dictionary<string, string> { ["CLUSTERMGR_EXPORTER_WEB_ROUTE_PREFIX"] = "" }
             )
@@ -166,7 +166,7 @@ public sealed class ServeFlagsTests
 
         Assert.Equal(
             "https://127.0.0.1:19998",
-            HealthcheckVerb.FindUrl([$"--web.config.file={file}"], new Dictionary<string, string>())
+            HealthcheckCommand.FindUrl([$"--web.config.file={file}"], new Dictionary<string, string>())
         );
     }
 
@@ -272,7 +272,7 @@ public sealed class ServeFlagsTests
     [Fact]
     public void TelemetryPathMayNotCollideWithReservedPaths() =>
         Assert.All(
-            PagePaths.All.Append(TelemetryPath.Default).Concat(Assets.Paths),
+            WebPaths.All.Append(TelemetryPath.Default).Concat(Assets.Paths),
             path =>
                 Assert.Equal(
                     path

@@ -1,9 +1,5 @@
 namespace ClustermgrExporter.Tests.Dashboards;
 
-/// <summary>One query of a panel.</summary>
-/// <param name="Instant">True for an instant query, false for a range query.</param>
-internal sealed record PanelQuery(string Panel, string RefId, string Expression, bool Instant);
-
 /// <summary>A Grafana dashboard, parsed from a JSON file in dashboards/.</summary>
 internal sealed record Dashboard(string Name, JsonObject Json)
 {

@@ -185,7 +185,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
         var names = new NameResolver(_ => Task.FromResult<IPAddress[]>([IPAddress.Parse("10.0.0.2")]));
         _dns["a"] = new([Source("a").CreateMember(Host, 9998)!]);
         await ExpandAsync("a");
-        NameResolver.Tell(Host, [IPAddress.Parse("10.0.0.1")]);
+        NameResolver.Override(Host, [IPAddress.Parse("10.0.0.1")]);
         Assert.Equal(
             "10.0.0.1",
             $"{Assert.Single(await names.ResolveAsync(Host, TestContext.Current.CancellationToken))}"

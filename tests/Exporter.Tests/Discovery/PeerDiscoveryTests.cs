@@ -99,7 +99,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         _cluster.Isolate(3);
         await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin < 0 && analysis.Raft.ReportedLeader == 0);
 
-        var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Pages, Samples.NoOwnLines)));
+        var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Statuses, Samples.NoOwnLines)));
         Assert.Contains("cm-3:9998 responds but reports no leader.", page, StringComparison.Ordinal);
         Assert.DoesNotContain("10.0.0.1:9998", page, StringComparison.Ordinal);
         await registry.StopAsync();
@@ -279,7 +279,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         );
         Assert.Contains(
             """clustermgr_member_safe_to_restart{cluster="prod",member="cm-2:9998"} 1""",
-            Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Pages, Samples.NoOwnLines))),
+            Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Statuses, Samples.NoOwnLines))),
             StringComparison.Ordinal
         );
         await registry.StopAsync();
@@ -368,8 +368,8 @@ public sealed class PeerDiscoveryTests : IDisposable
             {
                 Content = new ByteArrayContent(
                     JsonSerializer.SerializeToUtf8Bytes(
-                        new ClusterPageDocument("", 5, new ClusterWithHistory(page.Page, page.History, ""), null),
-                        ApiJsonContext.Default.ClusterPageDocument
+                        new ClusterResponseDocument("", 5, new ClusterWithHistory(page.Page, page.History, ""), null),
+                        ApiJsonContext.Default.ClusterResponseDocument
                     )
                 ),
             };

@@ -229,7 +229,7 @@ public sealed class ExporterMetricsTests
             _clock
         );
 
-    private static ScrapedPage Parse(ExporterLines own, MetricsFormat format = MetricsFormat.Text004) =>
+    private static ScrapedMetrics Parse(ExporterLines own, MetricsFormat format = MetricsFormat.Text004) =>
         ExpositionParser.Parse(Samples.Bytes(new MetricsBody([], own), format), format);
 
     [Fact]

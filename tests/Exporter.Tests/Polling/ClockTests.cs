@@ -80,10 +80,10 @@ public sealed class ClockTests
     private string Shown()
     {
         var publication = _polled.Registry.Clusters.First().Publication;
-        var (page, history) = (publication.Page, publication.History);
+        var (page, history) = (publication.Status, publication.History);
         var json = JsonSerializer.Serialize(
-            new ClusterPageDocument("", 1, new ClusterWithHistory(page, history, runbooks: "")),
-            ApiJsonContext.Default.ClusterPageDocument
+            new ClusterResponseDocument("", 1, new ClusterWithHistory(page, history, runbooks: "")),
+            ApiJsonContext.Default.ClusterResponseDocument
         );
         return _polled.Page
             + json

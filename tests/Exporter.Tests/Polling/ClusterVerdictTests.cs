@@ -106,7 +106,7 @@ public sealed class ClusterVerdictTests
             Of("a", "b").Says(0, Follower(1, 5, 0)).Says(1, Follower(2, 5, 0)),
             new AlertList([Page with { FiresAt = Start }], "")
         );
-        ClusterPage[] order =
+        ClusterStatus[] order =
         [
             unread with
             {
@@ -141,11 +141,11 @@ public sealed class ClusterVerdictTests
         Assert.Equal(0, urgencies[^1]);
     }
 
-    private static ClusterPage PageWithAlerts(params Alert[] alerts) =>
+    private static ClusterStatus PageWithAlerts(params Alert[] alerts) =>
         PageOf(Healthy(), new AlertList([.. alerts], ""));
 
-    private static ClusterPage PageOf(ClusterSnapshot snapshot, AlertList? alerts) =>
+    private static ClusterStatus PageOf(ClusterSnapshot snapshot, AlertList? alerts) =>
         new(ClusterAnalysis.FromSnapshot(snapshot)) { Evaluated = alerts };
 
-    private static (VerdictKind, string) Verdict(ClusterPage page) => (page.Verdict.Kind, page.Verdict.Text);
+    private static (VerdictKind, string) Verdict(ClusterStatus page) => (page.Verdict.Kind, page.Verdict.Text);
 }

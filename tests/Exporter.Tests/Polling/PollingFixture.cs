@@ -34,7 +34,8 @@ internal sealed class PollingFixture
 
     public ClusterAnalysis Analysis => Registry.Clusters.First().Publication.Analysis;
 
-    public string Page => Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(Registry.Pages, Samples.NoOwnLines)));
+    public string Page =>
+        Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(Registry.Statuses, Samples.NoOwnLines)));
 
     public static ClusterConfig Cluster(string name, string members, bool sidecar = false) =>
         new()

@@ -58,7 +58,7 @@ public sealed class ReloadedStateTests
         Assert.Equal(before.LastVoters, after.LastVoters);
         Assert.Equal(polls, after.Members.Single(member => member.Name == before.Members[0].Name).Tallies[0].Polls[0]);
         Assert.Same(state.History, _polled.Registry.Clusters.Single().Publication.History);
-        Assert.Same(alerts, _polled.Registry.Clusters.Single().Publication.Page.Evaluated);
+        Assert.Same(alerts, _polled.Registry.Clusters.Single().Publication.Status.Evaluated);
         _polled.Run(10);
         if (change is not ("a member less" or "half of them"))
         {
@@ -94,7 +94,7 @@ public sealed class ReloadedStateTests
         _polled.Start().Run(70);
         _polled.Registry.Evaluate();
         var publication = _polled.Registry.Clusters.Single().Publication;
-        var pending = publication.Page.Evaluated!;
+        var pending = publication.Status.Evaluated!;
         publication.Publish(
             pending with
             {

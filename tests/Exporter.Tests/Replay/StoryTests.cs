@@ -37,7 +37,7 @@ public sealed class StoryTests
     }
 
     [Theory]
-    [MemberData(nameof(RecordedPageTests.Recordings), MemberType = typeof(RecordedPageTests))]
+    [MemberData(nameof(RecordedMetricsTests.Recordings), MemberType = typeof(RecordedMetricsTests))]
     public void MetricsNeverShowTwoLeadersOrAnInactiveLeader(string recording)
     {
         foreach (var page in ReplayFixture.Of(recording).EverySecond())

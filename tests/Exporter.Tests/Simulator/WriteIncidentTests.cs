@@ -68,7 +68,7 @@ public sealed class WriteIncidentTests
             asked.Judge(_ => new SimulatorHandler([cluster], asked.Clock), StatusCliFixture.Config(cluster))
         );
 
-        Assert.Contains(report.Page.Evaluated!.Alerts, finding => finding.Name == "BlobnodeDown");
+        Assert.Contains(report.Status.Evaluated!.Alerts, finding => finding.Name == "BlobnodeDown");
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
     }
 

@@ -5,7 +5,7 @@ internal static class Evaluation
 {
     private static readonly AlertRules Rules = DirectRules.LoadShipped();
 
-    public static ClusterPage Evaluated(this ClusterAnalysis analysis) =>
+    public static ClusterStatus Evaluated(this ClusterAnalysis analysis) =>
         new(analysis) { Evaluated = ClusterRuleEvaluator.EvaluateOnce(Rules, analysis) };
 
     /// <summary>Evaluates the rules and publishes the alerts for each cluster, as a running exporter does.</summary>

@@ -19,11 +19,11 @@ internal sealed partial class ExpositionParser
 
     private bool IsOpenMetrics => _format == MetricsFormat.OpenMetrics1;
 
-    public static ScrapedPage Parse(ReadOnlySpan<byte> bytes, MetricsFormat format) =>
+    public static ScrapedMetrics Parse(ReadOnlySpan<byte> bytes, MetricsFormat format) =>
         Parse(new UTF8Encoding(false, throwOnInvalidBytes: true).GetString(bytes), format);
 
     /// <exception cref="FormatException">The text violates a format rule, which the message names.</exception>
-    public static ScrapedPage Parse(string text, MetricsFormat format)
+    public static ScrapedMetrics Parse(string text, MetricsFormat format)
     {
         var parser = new ExpositionParser(format);
         Check(text.EndsWith('\n'), "the last line does not end");
@@ -39,7 +39,7 @@ internal sealed partial class ExpositionParser
             parser.Line(line);
         }
         parser.EndFamily();
-        return new ScrapedPage(parser._families);
+        return new ScrapedMetrics(parser._families);
     }
 
     private void Line(string line)

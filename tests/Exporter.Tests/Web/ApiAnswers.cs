@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Tests.Web;
 
 /// <summary>The responses of the API at one point in time.</summary>
 /// <param name="Bodies">The response bodies by API path, including the optional reports.</param>
-internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, string> Bodies)
+internal sealed record ApiAnswers(ClusterStatus Page, ImmutableDictionary<string, string> Bodies)
 {
     private const string Cluster = ApiEndpoints.Clusters + "/{name}";
 
@@ -14,7 +14,7 @@ internal sealed record ApiAnswers(ClusterPage Page, ImmutableDictionary<string, 
     public static ApiAnswers Take(ClusterRegistry registry)
     {
         registry.Evaluate();
-        var page = registry.Pages.Single();
+        var page = registry.Statuses.Single();
         var api = new ApiEndpoints(
             registry,
             "/metrics",

@@ -52,7 +52,7 @@ public sealed class DocumentPageTests
     {
         await using var site = await StatusSite.StartAsync("prod");
         var pages = new Dictionary<string, string>();
-        foreach (var file in PagePaths.Documents)
+        foreach (var file in WebPaths.Documents)
         {
             pages[file] = await site.TextAsync($"/{file}");
         }
@@ -190,7 +190,7 @@ public sealed class DocumentPageTests
             echo "<img>"
             ```
             """;
-        var html = MarkdownPage.Render(Markdown);
+        var html = ManualEndpoint.Render(Markdown);
         Assert.DoesNotMatch("<script|<b |<img|javascript:|elsewhere", html);
         Assert.Contains("&lt;script&gt;alert(1)&lt;/script&gt;", html, StringComparison.Ordinal);
         Assert.Contains("a link", html, StringComparison.Ordinal);

@@ -10,7 +10,7 @@ public sealed class MessageTests
     public void EachMessageHasAChineseTextWithTheSameArguments()
     {
         var table = Language.Chinese.Table;
-        var messages = new[] { typeof(Messages), typeof(PageMessages) }
+        var messages = new[] { typeof(Messages), typeof(UiMessages) }
             .SelectMany(catalog => catalog.GetMethods(BindingFlags.Public | BindingFlags.Static))
             .Where(method => method.Name != nameof(Messages.Of))
             .Select(method => (Message)method.Invoke(null, new object?[method.GetParameters().Length])!)
@@ -47,7 +47,7 @@ public sealed class MessageTests
     [Fact]
     public void NamesAreEscapedAndMarkupIsKeptInEveryLanguage()
     {
-        var html = Markup.From($"<p>{PageMessages.LastWorked(Messages.Hangs("<{0}>"), Markup.From($"<i>1</i>"))}</p>");
+        var html = Markup.From($"<p>{UiMessages.LastWorked(Messages.Hangs("<{0}>"), Markup.From($"<i>1</i>"))}</p>");
 
         Assert.Equal("<p>&lt;{0}&gt; is hung; the last one worked <i>1</i></p>", html.Render(Language.English));
         Assert.Equal("<p>&lt;{0}&gt; 卡死；上次成功：<i>1</i></p>", html.Render(Language.Chinese));

@@ -15,7 +15,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync() =>
-        _server = await MetricsServer.StartAsync(_clock, Ct, new ClusterPage(Samples.Full()));
+        _server = await MetricsServer.StartAsync(_clock, Ct, new ClusterStatus(Samples.Full()));
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
@@ -133,7 +133,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     [Fact]
     public async Task UncompressedScrapeIsNotAffectedByTheSizeOrFormatOfEarlierScrapes()
     {
-        var full = new ClusterPage(Samples.Full());
+        var full = new ClusterStatus(Samples.Full());
         const int MembersUp = 2; // members with a clustermgr_up sample, whether 0 or 1
         foreach (var count in (int[])[1, 1, 0, 40, 2])
         {
@@ -155,7 +155,7 @@ public sealed class MetricsEndpointTests : IAsyncLifetime
     {
         // Publish far more than the sockets can buffer, so that the server is still writing when the client
         // disconnects.
-        _server.Publish([.. Enumerable.Repeat(new ClusterPage(Samples.Full()), 800)]);
+        _server.Publish([.. Enumerable.Repeat(new ClusterStatus(Samples.Full()), 800)]);
         using (var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp))
         {
             await socket.ConnectAsync(IPAddress.Loopback, _server.Http.BaseAddress!.Port, Ct);

@@ -10,9 +10,9 @@ namespace ClustermgrExporter.Tests.Web;
 internal sealed class MetricsServer : IAsyncDisposable
 {
     private readonly WebApplication _app;
-    private ClusterPage[] _pages;
+    private ClusterStatus[] _pages;
 
-    private MetricsServer(WebApplication app, HttpClient http, ClusterPage[] pages)
+    private MetricsServer(WebApplication app, HttpClient http, ClusterStatus[] pages)
     {
         _app = app;
         Http = http;
@@ -23,12 +23,12 @@ internal sealed class MetricsServer : IAsyncDisposable
     public HttpClient Http { get; }
 
     /// <summary>Sets the cluster data for the next scrape.</summary>
-    public void Publish(params ClusterPage[] pages) => Volatile.Write(ref _pages, pages);
+    public void Publish(params ClusterStatus[] pages) => Volatile.Write(ref _pages, pages);
 
     public static async Task<MetricsServer> StartAsync(
         TimeProvider clock,
         CancellationToken ct,
-        params ClusterPage[] pages
+        params ClusterStatus[] pages
     )
     {
         var builder = WebApplication.CreateSlimBuilder();

@@ -74,11 +74,11 @@ public sealed class MetricsTearingTests
         return ofPage;
     }
 
-    private static ClusterPage[] Pages(ulong stamp) => [Page("left", stamp), Page("right", stamp)];
+    private static ClusterStatus[] Pages(ulong stamp) => [Page("left", stamp), Page("right", stamp)];
 
     /// <summary>Builds a cluster in which every checked value equals <paramref name="stamp"/>, so that mixed data is
     /// detectable.</summary>
-    private static ClusterPage Page(string cluster, ulong stamp)
+    private static ClusterStatus Page(string cluster, ulong stamp)
     {
         var stat = Samples.Stat(1, term: stamp);
         var polls = EndpointTally.Zero with { Polls = [.. Enumerable.Repeat((long)stamp, LabelNames.Outcomes.Length)] };
@@ -96,7 +96,7 @@ public sealed class MetricsTearingTests
             State = PeerState.Probe,
             Match = stamp,
         };
-        return new ClusterPage(
+        return new ClusterStatus(
             Stages.Analyze(
                 Samples.Snapshot(cluster, member),
                 raft: stage =>

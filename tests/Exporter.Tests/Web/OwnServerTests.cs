@@ -140,7 +140,7 @@ public sealed class OwnServerTests
         }
     }
 
-    private static async Task<ScrapedPage> ScrapeAsync(StatusSite site)
+    private static async Task<ScrapedMetrics> ScrapeAsync(StatusSite site)
     {
         // The exporter caches its own metrics for one second, so advance the clock to refresh them.
         site.Polled.Clock.Advance(TimeSpan.FromSeconds(1));

@@ -27,7 +27,7 @@ public sealed class SignalTests
             log
         );
         var telemetry = new ExporterTelemetry(() => new ConfigState(true, Samples.Now, 0), () => null);
-        var site = new PageRouter(
+        var site = new WebEndpoints(
             options,
             registry,
             new ExporterMetrics(telemetry, TimeProvider.System),

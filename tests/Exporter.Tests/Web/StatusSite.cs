@@ -89,7 +89,7 @@ internal sealed class StatusSite : IAsyncDisposable
             telemetry.Alerting.Current = alerting;
         }
         options ??= new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/prom/metrics");
-        var site = new PageRouter(
+        var site = new WebEndpoints(
             options,
             polled.Registry,
             new ExporterMetrics(telemetry, polled.Clock),

@@ -17,7 +17,7 @@ public sealed class TimeLeftTests
         var raw = Space.Writable!.Value / 10 * Space.Total!.Value / DiskFacts.GetCapacity(Cluster.Storage)!.Value;
 
         Assert.InRange(
-            KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), raw)])!.Value.TotalHours,
+            SummaryTiles.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), raw)])!.Value.TotalHours,
             9.9,
             10.1
         );
@@ -26,15 +26,15 @@ public sealed class TimeLeftTests
     [Fact]
     public void TimeUntilFullIsUnknownWithoutAnHourOfSamplesOrWithoutGrowth()
     {
-        Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromMinutes(59), 1_000_000)]));
-        Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), 0)]));
-        Assert.Null(KeyFigures.GetTimeLeft(Cluster, []));
+        Assert.Null(SummaryTiles.GetTimeLeft(Cluster, [Before(TimeSpan.FromMinutes(59), 1_000_000)]));
+        Assert.Null(SummaryTiles.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), 0)]));
+        Assert.Null(SummaryTiles.GetTimeLeft(Cluster, []));
     }
 
     /// <summary>Used space shrinks when disks fail, because their space is no longer counted.</summary>
     [Fact]
     public void TimeUntilFullIsUnknownWhileUsedSpaceShrinks() =>
-        Assert.Null(KeyFigures.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), -1_000_000)]));
+        Assert.Null(SummaryTiles.GetTimeLeft(Cluster, [Before(TimeSpan.FromHours(1), -1_000_000)]));
 
     private static Sample Before(TimeSpan ago, long filledSince) =>
         new(Cluster.Snapshot.WallClockAt - ago, null, null, null, null, Space.Used - filledSince);

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Analysis.Clients;
 
 /// <summary>The fifth stage of the analysis: whether clients can write and read.</summary>

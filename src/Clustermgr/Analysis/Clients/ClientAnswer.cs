@@ -1,14 +1,9 @@
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis.Clients;
-
-public enum ClientCan
-{
-    Yes,
-
-    /// <summary>Success depends on the member that a client queries, its IDC, or the blob size.</summary>
-    Sometimes,
-
-    No,
-}
 
 /// <summary>Whether clients can write to a cluster, or read from it. All views and metrics show this result.</summary>
 /// <param name="Obstacle">The most urgent obstacle; null if requests succeed and are not at risk.</param>
@@ -33,7 +28,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     public Message Word =>
         Answer switch
         {
-            ClientCan.Yes when Obstacle is not null => Messages.SoonNot,
+            ClientCan.Yes when Obstacle is not null => Messages.AtRisk,
             ClientCan.Sometimes when Obstacle == WriteObstacle.Proxies => Messages.NotIn(JoinedWhere),
             ClientCan.Sometimes when Obstacle == WriteObstacle.CodeModes => Messages.NotWith(JoinedWhere),
             ClientCan.Sometimes when Obstacle == WriteObstacle.Canary && !Where.IsEmpty => Messages.NotThrough(

@@ -1,20 +1,12 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Access;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+
 namespace Clustermgr.Analysis.Clients;
-
-/// <summary>The state of an access service. Only the requests of the first two count for the cluster.</summary>
-public enum AccessState
-{
-    Healthy,
-    Failing,
-    Down,
-
-    /// <summary>The counters have not been read twice yet, or cannot be read.</summary>
-    Unmeasured,
-    LoadBalancer,
-
-    /// <summary>The service also serves other clusters, and its counters do not tell them apart.</summary>
-    Shared,
-    OtherCluster,
-}
 
 /// <summary>What real clients get, from the counters of the access services.</summary>
 public sealed class ClientRequests

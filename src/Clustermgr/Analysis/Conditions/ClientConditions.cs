@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Conditions;
 
 internal static class ClientConditions

@@ -1,29 +1,7 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis.Conditions;
-
-/// <summary>Whether a condition is true, as seen by one exporter. The rules take the minimum over all exporters, so No
-/// overrides Yes, and both override Unknown.</summary>
-public enum ConditionState
-{
-    No = 0,
-    Yes = 1,
-    Unknown = 2,
-}
-
-/// <summary>The member, host, disk or task that a condition refers to. Unused fields are empty.</summary>
-/// <param name="Peer">A node id in the leader's peer list.</param>
-/// <param name="Host">The raft address of that peer, or the URL of a blobnode.</param>
-/// <param name="Task">A task switch, an endpoint, a service or a node type.</param>
-public sealed record Subject(
-    string Member = "",
-    string Peer = "",
-    string Host = "",
-    string Idc = "",
-    string Task = "",
-    string Disk = ""
-)
-{
-    public static readonly Subject Cluster = new();
-}
 
 /// <summary>A possible problem of a cluster. The alert of the same name defines its delay and severity.</summary>
 public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionState State)
@@ -42,8 +20,3 @@ public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionSta
 
     internal Condition ForMember(string name) => this with { Subject = new(Member: name) };
 }
-
-/// <summary>A condition that was true in an earlier round of polls.</summary>
-/// <param name="Began">Since when the condition has been true without interruption.</param>
-/// <param name="At">When the condition was last known to be true.</param>
-public sealed record PastCondition(Condition Condition, DateTimeOffset Began, DateTimeOffset At);

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Sources;
+
 namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>The sixth stage of the analysis: evaluates each condition once for alerts, pages, API and CLI.</summary>

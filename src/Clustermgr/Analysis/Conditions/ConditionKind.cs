@@ -1,4 +1,7 @@
 using System.Runtime.CompilerServices;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
 using Role = Clustermgr.Analysis.Conditions.ConditionRole;
 using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
 
@@ -18,22 +21,6 @@ public enum ConditionScope
 
     /// <summary>A service or node type in one IDC.</summary>
     Service,
-}
-
-/// <summary>How a condition is reported when no root cause explains it.</summary>
-public enum ConditionRole
-{
-    /// <summary>The condition becomes a separate incident.</summary>
-    Symptom,
-
-    /// <summary>The condition becomes part of the incident about failing clients.</summary>
-    ClientImpact,
-
-    /// <summary>The condition has no impact: it raises an alert, but opens no incident.</summary>
-    Informational,
-
-    /// <summary>The condition is not reported; it is only an input of alerting rules.</summary>
-    Auxiliary,
 }
 
 /// <summary>The catalog of conditions. Each field has the name of its alert.</summary>
@@ -199,9 +186,4 @@ public sealed class ConditionKind
             .DefaultIfEmpty(isKnown ? No : Unknown);
 
     public override string ToString() => Name;
-}
-
-internal sealed record Finding(Subject Subject, params IEnumerable<string> Sentences)
-{
-    public const int MaxNames = 5;
 }

@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Analysis.Conditions;
 
 internal static class DiskConditions
@@ -61,8 +66,8 @@ internal static class DiskConditions
     private static IEnumerable<Condition> FindExpiredDisks(DiskAnalysis analysis)
     {
         return ConditionKind.DisksSilent.DecideEach(
-            isKnown: analysis.Figures is not null && !analysis.Services.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
-            from row in DiskFacts.Idcs(analysis.Figures)
+            isKnown: analysis.Statistics is not null && !analysis.Services.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
+            from row in DiskFacts.Idcs(analysis.Statistics)
             let disks = analysis.CountExpired(row.Type, row.Idc) ?? 0
             let idc = row.Idc.Idc
             where disks > 0
@@ -127,12 +132,14 @@ internal static class DiskConditions
     /// instead.</summary>
     private static IEnumerable<Condition> FindIdcsWithoutSpareDisk(DiskAnalysis analysis)
     {
-        if (analysis is not { Figures: { } figures, Snapshot: { WidestCodeMode: { } mode, HostChunks: not null } })
+        if (
+            analysis is not { Statistics: { } statistics, Snapshot: { WidestCodeMode: { } mode, HostChunks: not null } }
+        )
         {
             return [ConditionKind.NoSpareDisk.Unknown];
         }
 
-        var idcs = figures.Blobnodes?.Idcs ?? [];
+        var idcs = statistics.Blobnodes?.Idcs ?? [];
         return ConditionKind.NoSpareDisk.DecideEach(
             isKnown: true,
             from idc in idcs

@@ -1,3 +1,13 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Analysis.Conditions;
 
 internal static class DiskHealthConditions
@@ -113,7 +123,7 @@ internal static class DiskHealthConditions
         var waitingHung = recent.Count(disk => disk.State == DiskState.Broken && WasHung(analysis, disk));
         return ConditionKind.DiskBroken.Decide(
             witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
-            isKnown: analysis.Figures is not null && disks.ReadAt is not null && open.Count == 0,
+            isKnown: analysis.Statistics is not null && disks.ReadAt is not null && open.Count == 0,
             () =>
                 [
                     .. Describe(witnessed.Select(record => record.Disk), "has failed"),

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Analysis.Conditions;
 
 internal static class HostConditions

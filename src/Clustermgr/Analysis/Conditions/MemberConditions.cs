@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Conditions;
 
 internal static class MemberConditions
@@ -46,7 +51,7 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 ConditionKind.ApplyStalled,
-                Handicaps.IsApplyStalled,
+                LeaderEligibility.IsApplyStalled,
                 member =>
                     [
                         $"{member.Name} does not apply entries that are committed.",
@@ -64,7 +69,7 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 ConditionKind.MemberDiffers,
-                member => Handicaps.CountsOtherVolumes(snapshot, leader, member),
+                member => LeaderEligibility.CountsOtherVolumes(snapshot, leader, member),
                 member =>
                     [
                         $"{member.Name} knows {member.Reading!.Volumes!.Total} volumes, and the leader "

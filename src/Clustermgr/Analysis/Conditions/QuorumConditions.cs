@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>Conditions for leadership and quorum. A single sidecar cannot decide most of them, so the alerting rules
@@ -124,11 +131,11 @@ internal static class QuorumConditions
         var members = analysis.Members.Length;
         var (answering, voters) = CountVoters(analysis);
         // A member that was hung and then partitioned still reports the leader for some seconds.
-        var unheard = analysis.Peers.Count(peer =>
+        var inactive = analysis.Peers.Count(peer =>
             peer is { Active: false, IsVoter: true, Follows: true, LagEntries: > 0 }
         );
         // The leader also counts members that reject the exporter's secret, or are not polled here.
-        var following = Math.Max((answering ?? 0) - unheard, QuorumRules.CountActiveVoters(analysis.Peers));
+        var following = Math.Max((answering ?? 0) - inactive, QuorumRules.CountActiveVoters(analysis.Peers));
         var isKnown = analysis.Leader is { Up: true };
         var (isBare, areTwo) = (following == Leadership.MajorityOf(voters), following == 2 && voters == 2);
         var isReduced = areTwo && members > voters;

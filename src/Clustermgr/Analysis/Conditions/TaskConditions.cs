@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Analysis.Conditions;
 
 internal static class TaskConditions
@@ -175,7 +184,7 @@ internal static class TaskConditions
         };
         var broken = DiskFacts.GetBroken(analysis).Select(row => (row.Type, row.Idc, State: "broken", row.Disks));
         var repairing = DiskFacts
-            .Idcs(analysis.Figures)
+            .Idcs(analysis.Statistics)
             .Select(row =>
                 (
                     row.Type,

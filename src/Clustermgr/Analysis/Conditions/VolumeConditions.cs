@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Analysis.Conditions;
 
 internal static class VolumeConditions
@@ -5,7 +14,7 @@ internal static class VolumeConditions
     public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes) =>
         [
             FindNoAllocatableVolumes(analysis.Raft),
-            FindNoVolumes(analysis.Storage.Figures),
+            FindNoVolumes(analysis.Storage.Statistics),
             FindVolumesUnlocking(analysis.Storage),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
             .. FindStaleData(analysis.Raft),
@@ -98,11 +107,11 @@ internal static class VolumeConditions
         };
     }
 
-    private static Condition FindNoVolumes(StatReading? figures)
+    private static Condition FindNoVolumes(StatReading? statistics)
     {
-        var disks = figures?.Blobnodes?.Idcs.Sum(idc => (double)(idc.Available ?? 0));
+        var disks = statistics?.Blobnodes?.Idcs.Sum(idc => (double)(idc.Available ?? 0));
         return ConditionKind.NoVolumes.Decide(
-            figures?.Volumes?.Total is { } volumes ? volumes == 0 && disks > 0 : null,
+            statistics?.Volumes?.Total is { } volumes ? volumes == 0 && disks > 0 : null,
             () =>
                 [
                     $"{disks} blobnode disks are available, but there is no volume: nothing can be stored.",
@@ -113,7 +122,7 @@ internal static class VolumeConditions
 
     private static Condition FindVolumesUnlocking(DiskAnalysis analysis) =>
         ConditionKind.VolumesStuckUnlocking.Decide(
-            analysis.Figures?.Volumes?.Unlocking is { } unlocking ? unlocking > 0 : null,
+            analysis.Statistics?.Volumes?.Unlocking is { } unlocking ? unlocking > 0 : null,
             () =>
                 [
                     "Volumes are stuck in the unlocking state.",

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Disks;
 
 /// <summary>The third stage of the analysis: the state of each disk, and the leader's disk statistics.</summary>
@@ -15,7 +22,7 @@ public sealed class DiskAnalysis
     {
         (Raft, Services) = (raft, services);
         LeaderStat = AddOmittedDisks(raft.Leader?.Reading);
-        Figures = AddOmittedDisks(Snapshot.RecentStatistics);
+        Statistics = AddOmittedDisks(Snapshot.RecentStatistics);
         ReturnedBlobnodes =
         [
             .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(services.Hosts.UnusableBlobnodes),
@@ -47,7 +54,7 @@ public sealed class DiskAnalysis
     public StatReading? LeaderStat { get; }
 
     /// <summary>The leader's /stat response, or that of the previous leader during an election.</summary>
-    public StatReading? Figures { get; }
+    public StatReading? Statistics { get; }
 
     /// <summary>The chunks that a repair can use in each IDC; empty until the disk list has been read.</summary>
     public ImmutableArray<IdcReserve> Reserves => _reserves.Value;

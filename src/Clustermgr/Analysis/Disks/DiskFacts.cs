@@ -1,3 +1,9 @@
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Disks;
 
 public static class DiskFacts
@@ -30,7 +36,7 @@ public static class DiskFacts
     }
 
     public static IEnumerable<(string Type, string Idc, long Disks)> GetBroken(DiskAnalysis analysis) =>
-        Idcs(analysis.Figures)
+        Idcs(analysis.Statistics)
             .Select(row =>
                 (row.Type, row.Idc.Idc, Disks: Count(analysis.Snapshot, row.Type, row.Idc, DiskState.Broken) ?? 0)
             )

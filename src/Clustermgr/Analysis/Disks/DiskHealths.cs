@@ -1,6 +1,8 @@
-namespace Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
 
-public sealed record UnhealthyDisk(DiskReading Disk, DiskHealth Health);
+namespace Clustermgr.Analysis.Disks;
 
 public sealed class DiskHealths
 {

@@ -1,18 +1,10 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Analysis.Disks;
-
-/// <summary>The availability of the volume units on a disk, best state first.</summary>
-public enum UnitState
-{
-    Writable,
-
-    /// <summary>The disk is read-only or being dropped.</summary>
-    ReadOnly,
-
-    /// <summary>The blobnode may still serve reads. Data-loss alerts count the unit as present, but simulated removals
-    /// count it as lost.</summary>
-    Doubtful,
-    Lost,
-}
 
 /// <summary>The state of every disk, shared by the risk analysis, volume scan and command safety checks.</summary>
 public sealed class DiskMap
@@ -121,7 +113,7 @@ public sealed class DiskMap
         var (snapshot, hosts) = (analysis.Snapshot, analysis.Services.Hosts);
         var failed = hosts.GetUnavailable(ServiceRecord.Blobnode).ToList();
         if (
-            analysis.Figures?.Blobnodes is not { } figures
+            analysis.Statistics?.Blobnodes is not { } statistics
             || !snapshot.Disks.IsWhole(DiskState.Broken)
             || !snapshot.Disks.IsWhole(DiskState.Repairing)
             || failed.Exists(host => snapshot.HostChunks?.Knows(host.Idc) is not true)
@@ -135,7 +127,7 @@ public sealed class DiskMap
             return Messages.HostStatesUnknown;
         }
 
-        return figures.Idcs.Any(idc => analysis.CountExpired(ServiceRecord.Blobnode, idc) > CountExplained(idc.Idc))
+        return statistics.Idcs.Any(idc => analysis.CountExpired(ServiceRecord.Blobnode, idc) > CountExplained(idc.Idc))
             ? Messages.ExpiredDisksUnknown
             : null;
 

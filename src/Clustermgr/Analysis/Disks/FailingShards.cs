@@ -1,3 +1,6 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis.Disks;
 
 /// <summary>A blobnode that fails shard requests, although CubeFS counts all its disks as normal.</summary>

@@ -1,4 +1,9 @@
+using Clustermgr.Client;
 using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Analysis.Disks;
 

@@ -1,3 +1,9 @@
+using Clustermgr.Analysis.Members;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Analysis.Hosts;
 
 /// <summary>The second stage of the analysis: the state of each blobnode, proxy and scheduler.</summary>

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
 using static Clustermgr.Analysis.Conditions.ConditionKind;
 
 namespace Clustermgr.Analysis.Incidents;
@@ -44,7 +51,7 @@ internal static class Causes
             VolumeOneLossLeft,
         ],
         // Conditions that clustermgr's statistics wrongly show while heartbeats of running hosts are lost.
-        OfFigures = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
+        OfStatistics = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
         OfRepair = [DiskBroken, DiskRepairing, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
     public static readonly ImmutableArray<Cause> All =
@@ -93,7 +100,7 @@ internal static class Causes
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedFast,
         },
-        new("member_slow", MemberCauses.FindStuck, [NoLeader, MemberDown, .. OfClients, .. OfFigures])
+        new("member_slow", MemberCauses.FindStuck, [NoLeader, MemberDown, .. OfClients, .. OfStatistics])
         {
             Page = PageKind.MemberFault,
             Impact = Impact.ClientsSoon,
@@ -120,7 +127,7 @@ internal static class Causes
                 StaleData,
                 .. OfClients,
                 .. OfRaft,
-                .. OfFigures,
+                .. OfStatistics,
                 VolumeAtRisk,
             ]
         )
@@ -131,7 +138,11 @@ internal static class Causes
             Never = Messages.NeverRestartServices,
             FixedWhen = Messages.FixedQuorum,
         },
-        new("member_hangs", MemberCauses.FindHung, [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures])
+        new(
+            "member_hangs",
+            MemberCauses.FindHung,
+            [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfStatistics]
+        )
         {
             Page = PageKind.MemberFault,
             Impact = Impact.ClientsSoon,
@@ -142,7 +153,7 @@ internal static class Causes
         new(
             "member_vanished",
             analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: true),
-            [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfFigures]
+            [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfStatistics]
         )
         {
             Page = PageKind.MemberFault,
@@ -151,7 +162,7 @@ internal static class Causes
             Never = Messages.NeverTouchWaitingBlobnodes,
             FixedWhen = Messages.FixedWritesAndQuorum,
         },
-        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfFigures])
+        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfStatistics])
         {
             Page = PageKind.MemberFault,
             IsLocal = true,
@@ -176,7 +187,7 @@ internal static class Causes
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = Messages.FixedNoneReadOnly,
         },
-        new("hosts_return", HostCauses.FindReturningHosts, [.. OfClients, .. OfFigures])
+        new("hosts_return", HostCauses.FindReturningHosts, [.. OfClients, .. OfStatistics])
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],

@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Analysis.Incidents;
 
 internal static class DiskCauses

@@ -1,7 +1,9 @@
-namespace Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
 
-/// <summary>The worst incident of an earlier round of polls, and when the analysis last found it.</summary>
-public sealed record PastIncident(Incident Incident, DateTimeOffset ConfirmedAt);
+namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>Adjusts the first incident, which is the title of the status page and of notifications: keeps the title
 /// from flapping, and adds a second fault that a probe has confirmed.</summary>

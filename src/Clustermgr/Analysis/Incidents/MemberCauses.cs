@@ -1,3 +1,11 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis.Incidents;
 
 internal static class MemberCauses

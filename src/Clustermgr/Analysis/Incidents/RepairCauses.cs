@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Analysis.Incidents;
 
 internal static class RepairCauses
@@ -30,7 +39,7 @@ internal static class RepairCauses
 
     /// <summary>Finds IDCs with fewer disks than the widest code mode needs, and names a lost disk if known.</summary>
     public static IEnumerable<Fault> FindTooFewDisks(ConditionAnalysis analysis) =>
-        from idc in analysis.Storage.Figures?.Blobnodes?.Idcs ?? []
+        from idc in analysis.Storage.Statistics?.Blobnodes?.Idcs ?? []
         let mode = analysis.Snapshot.WidestCodeMode
         where idc.Available < mode?.HostsPerIdc && analysis.Holds(ConditionKind.NoSpareDisk, new(Idc: idc.Idc))
         let tooFew = Messages.TooFewDisks(idc.Idc, idc.Available, mode!.HostsPerIdc, mode!.Name)
@@ -42,7 +51,7 @@ internal static class RepairCauses
     public static IEnumerable<Fault> FindDropsWithoutTarget(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        var full = (analysis.Storage.Figures?.Blobnodes?.Idcs ?? [])
+        var full = (analysis.Storage.Statistics?.Blobnodes?.Idcs ?? [])
             .Where(idc => analysis.Storage.FindReserve(idc.Idc)?.Usable == 0)
             .Select(idc => idc.Idc);
         var crowded = DiskFacts

@@ -1,3 +1,9 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>Mistakes in the list of members, which say nothing about the cluster.</summary>

@@ -1,3 +1,6 @@
+using Clustermgr.Sources;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Members;
 
 /// <summary>Who leads, which the health of each member depends on.</summary>

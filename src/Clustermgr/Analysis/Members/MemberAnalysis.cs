@@ -1,12 +1,9 @@
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Members;
-
-/// <summary>A period in which members may have lost or blocked heartbeats.</summary>
-/// <param name="Began">DateTimeOffset.MinValue if the fault already existed at the first poll.</param>
-public sealed record MemberFault(DateTimeOffset Began, DateTimeOffset LastSeen);
-
-/// <param name="Member">The member label, or else the host that a follower reports; null if unknown.</param>
-/// <param name="Answers">Whether the leader itself responds; null if the exporter does not poll it.</param>
-public sealed record LeaderFacts(string? Member, ulong NodeId, ulong Term, bool? Answers);
 
 /// <summary>The first stage of the analysis: members, leader and quorum. Unknown values are null.</summary>
 /// <param name="Members">The health of each member, in configured order.</param>

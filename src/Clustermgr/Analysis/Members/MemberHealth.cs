@@ -1,44 +1,9 @@
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Members;
-
-public enum HttpState
-{
-    NotPolled,
-    Answers,
-
-    Refused,
-
-    /// <summary>The process accepts connections but does not respond.</summary>
-    Hung,
-
-    /// <summary>No packet comes back from the host.</summary>
-    Unreachable,
-
-    /// <summary>Any other failure; <see cref="MemberRecord.Outcome"/> has the details.</summary>
-    Failing,
-}
-
-public enum RaftStanding
-{
-    Unknown,
-
-    /// <summary>The member leads, or reports a leader.</summary>
-    Working,
-
-    /// <summary>The member reports no leader, and no leader responds: an election, or a lost quorum.</summary>
-    Leaderless,
-
-    /// <summary>The member is running, but is partitioned from a leader that responds.</summary>
-    Partitioned,
-
-    /// <summary>The member is running, but the leader no longer lists it as a peer.</summary>
-    Removed,
-
-    /// <summary>The member is hung or unreachable, and the other members get no response from it either.</summary>
-    Unheard,
-
-    /// <summary>Every poll of the member times out, yet it takes part in a working quorum.</summary>
-    Stuck,
-}
 
 /// <summary>The state of one member. Conditions, causes and safety checks use it instead of raw responses.</summary>
 public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStanding Raft)
@@ -59,17 +24,17 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     public bool MayBlockHeartbeats { get; private init; }
 
     /// <summary>Whether this member may block heartbeats, and the other members cannot reach it either.</summary>
-    public bool BlocksHeartbeats => MayBlockHeartbeats && Raft == RaftStanding.Unheard;
+    public bool BlocksHeartbeats => MayBlockHeartbeats && Raft == RaftStanding.Unreachable;
 
     /// <summary>Whether this member may make heartbeats expire, by blocking them or by losing them.</summary>
     public bool MayDisruptHeartbeats =>
         MayBlockHeartbeats || Raft is RaftStanding.Leaderless or RaftStanding.Partitioned or RaftStanding.Removed;
 
     /// <summary>Whether the member is hung, as seen by both the exporter and the other members.</summary>
-    public bool IsHung => this is { Http: HttpState.Hung, Raft: RaftStanding.Unheard };
+    public bool IsHung => this is { Http: HttpState.Hung, Raft: RaftStanding.Unreachable };
 
     /// <summary>Whether the member's host is unreachable for both the exporter and the other members.</summary>
-    public bool IsHostDown => this is { Http: HttpState.Unreachable, Raft: RaftStanding.Unheard };
+    public bool IsHostDown => this is { Http: HttpState.Unreachable, Raft: RaftStanding.Unreachable };
 
     public bool IsPresent => Record.Up && Raft != RaftStanding.Partitioned;
 
@@ -114,7 +79,7 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
         return member switch
         {
             { Up: true } when !peers.IsEmpty && !peers.Any(peer => peer.Id == member.NodeId) => RaftStanding.Removed,
-            { Unresponsiveness: not null } when IsUnreachableForPeers(view, member) => RaftStanding.Unheard,
+            { Unresponsiveness: not null } when IsUnreachableForPeers(view, member) => RaftStanding.Unreachable,
             // These errors show that the process runs but contain no raft state, so use the leader's peer list.
             { Outcome: Outcome.NoLeader or Outcome.Auth or Outcome.Invalid } => FindRows(snapshot, peers, member)
                 is [_, ..] rows

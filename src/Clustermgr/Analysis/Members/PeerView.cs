@@ -1,3 +1,6 @@
+using Clustermgr.Sources;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Members;
 
 /// <summary>A voter or learner, combining the leader's peer list with the member's own responses.</summary>
@@ -68,7 +71,7 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
                         && (own.Term < raft.Term || own.Leader == raft.NodeId),
                     IneligibleReason = member is null
                         ? null
-                        : Handicaps.FindIneligibleReason(view.Snapshot, leader, member),
+                        : LeaderEligibility.FindIneligibleReason(view.Snapshot, leader, member),
                 };
             }),
         ];

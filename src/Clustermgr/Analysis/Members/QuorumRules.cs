@@ -1,3 +1,8 @@
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Members;
 
 public static class QuorumRules

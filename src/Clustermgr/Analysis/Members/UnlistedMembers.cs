@@ -1,3 +1,6 @@
+using Clustermgr.Sources;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Analysis.Members;
 
 /// <summary>Finds the voters that the configuration lacks. Only a leader lists all; a follower names its

@@ -1,12 +1,6 @@
-namespace Clustermgr.Analysis.Paging;
+using Clustermgr.Analysis.Incidents;
 
-/// <summary>How far an outage reaches. The names are the values of the label scope.</summary>
-public enum OutageScope
-{
-    Cluster,
-    Local,
-    Disk,
-}
+namespace Clustermgr.Analysis.Paging;
 
 /// <summary>A reason to wake somebody, from the end of its delay until recovery has been seen.</summary>
 /// <param name="Advice">The risk, the remediation and the details, without the title.</param>

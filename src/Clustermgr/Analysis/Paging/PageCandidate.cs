@@ -1,3 +1,7 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Configuration;
+
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>A fault that pages if it lasts.</summary>

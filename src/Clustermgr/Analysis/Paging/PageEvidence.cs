@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Sources.Access;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Whether the absence of a fault was seen, or the exporter merely cannot tell.</summary>

@@ -1,3 +1,13 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Decides which page each paging condition belongs to: a symptom takes the page of its cause.</summary>

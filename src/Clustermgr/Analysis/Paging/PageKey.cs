@@ -1,3 +1,6 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>The identity of a page, which becomes the labels of its alert.</summary>

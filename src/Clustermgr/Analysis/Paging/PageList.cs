@@ -1,9 +1,5 @@
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>How long a fault has lasted, up to its delay.</summary>
-/// <param name="Away">How long the fault has been interrupted.</param>
-public sealed record PageTimer(PageKey Key, PageTrigger Trigger, TimeSpan Held, TimeSpan Away);
-
 /// <summary>The last stage of the analysis: who is woken. Each list is computed from the previous one.</summary>
 public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTimer> Timers)
 {

@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Opens a page when its fault has lasted, and resolves it when the fault has stayed away.</summary>

@@ -1,3 +1,14 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Finds the pages about disks, hosts, repairs and data. Each disk and host has its own, unless a whole host,
@@ -200,7 +211,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 
         bool IsSurge(Subject subject) =>
             DiskFacts
-                .Idcs(analysis.Storage.Figures)
+                .Idcs(analysis.Storage.Statistics)
                 .Any(row =>
                     (row.Type, row.Idc.Idc) == (subject.Task, subject.Idc)
                     && 100.0 * analysis.Storage.CountExpired(row.Type, row.Idc)

@@ -1,24 +1,10 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Analysis.Volumes;
-
-/// <param name="Hosts">URLs of blobnodes.</param>
-public sealed record Removal(ImmutableArray<string> Hosts, ImmutableArray<ulong> Disks, ImmutableArray<string> Idcs)
-{
-    public static readonly Removal Nothing = new([], [], []);
-
-    /// <summary>Rack names, each written as RACK or IDC/RACK.</summary>
-    public ImmutableArray<string> Racks { get; init; } = [];
-
-    public bool HasHosts => !(Hosts.IsEmpty && Idcs.IsEmpty && Racks.IsEmpty);
-
-    public bool IsEmpty => !HasHosts && Disks.IsEmpty;
-}
-
-/// <summary>The effect of a removal on the volumes of one code mode.</summary>
-/// <param name="Affected">Volumes that have a unit on a removed host or disk.</param>
-/// <param name="NothingLeft">Affected volumes that could lose no further unit.</param>
-/// <param name="DataLost">Affected volumes whose data would be lost.</param>
-/// <param name="WritesStop">Affected volumes that accept writes now and would not any more.</param>
-public sealed record CodeModeImpact(string CodeMode, long Affected, long NothingLeft, long DataLost, long WritesStop);
 
 /// <summary>Computes which volumes would lose data or writes if hosts or disks were removed, as before
 /// maintenance.</summary>

@@ -1,8 +1,9 @@
-namespace Clustermgr.Analysis.Volumes;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
 
-/// <summary>A member, proxy or scheduler that runs on a machine whose removal is simulated.</summary>
-/// <param name="Cost">The impact of losing the process; null if other processes take over.</param>
-public sealed record CoLocated(string Description, string? Cost);
+namespace Clustermgr.Analysis.Volumes;
 
 internal static class SharedMachines
 {

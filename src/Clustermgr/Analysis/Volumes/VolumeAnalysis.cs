@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Analysis.Volumes;
 
 /// <summary>The fourth stage of the analysis: what the state of the disks means for the volumes.</summary>

@@ -1,15 +1,11 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Volumes;
+
 namespace Clustermgr.Analysis.Volumes;
-
-/// <summary>A group of volumes that have lost the same number of units, assuming the worst case.</summary>
-/// <param name="BestLeft">The number of units that the volumes can still lose in the best case.</param>
-public sealed record VolumeLoss(CodeMode Mode, int Lost, long Volumes, int BestLeft)
-{
-    public int Left => Mode.DataLeft(Lost);
-
-    /// <summary>Whether the loss is only a worst-case bound, because a code mode or an IDC's units are
-    /// unread.</summary>
-    public bool IsWorstCase => BestLeft > Left;
-}
 
 /// <param name="Disks">The unavailable disks, by disk id.</param>
 /// <param name="Losses">The groups of damaged volumes, worst first.</param>

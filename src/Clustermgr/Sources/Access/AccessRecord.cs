@@ -1,3 +1,6 @@
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+
 namespace Clustermgr.Sources.Access;
 
 /// <summary>The probes and the recent requests of one access service.</summary>

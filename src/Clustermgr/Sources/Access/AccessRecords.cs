@@ -1,3 +1,6 @@
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Sources.Access;
 
 /// <param name="Total">The requests that were counted for this cluster since the exporter started.</param>

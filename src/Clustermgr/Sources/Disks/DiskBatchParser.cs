@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Disks;
 
 /// <summary>Parses the {disks:[…], marker} responses of /disk/list and /disk/droppinglist.</summary>

@@ -1,13 +1,5 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <param name="Milliseconds">The mean service time of reads and writes, without the larger background
-/// operations.</param>
-/// <param name="PerSecond">The rate of all operations.</param>
-public readonly record struct IoWindow(double Milliseconds, double PerSecond);
-
-/// <summary>Consecutive samples in which an IO pool had operations in flight, and completed none.</summary>
-public readonly record struct IoStall(int Pool, long Completed, DateTimeOffset Since, int Samples);
-
 public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt)
 {
     private const int MinOperations = 20;
@@ -80,44 +72,4 @@ public sealed record DiskIo(ulong Id, DateTimeOffset ReadAt)
                 : new(pool.Index, pool.Item.Completed, at, 1);
 
     private readonly record struct Totals(DateTimeOffset At, long Timed, double Milliseconds, long All);
-}
-
-/// <param name="BeganAt">When the first blobnode was sampled; null until then.</param>
-public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<DiskIo>> ByHost, DateTimeOffset? BeganAt)
-{
-    public static readonly DiskIoRecords None = new([], null);
-
-    /// <summary>Whether sampling has stopped, so that a stall will be neither confirmed nor cleared.</summary>
-    public bool IsFinal { get; init; }
-
-    /// <summary>The shard requests of each blobnode whose counters can be read.</summary>
-    public ImmutableDictionary<string, ShardRequests> Shards { get; init; } = [];
-
-    public DiskIoRecords Add(string host, BlobnodeCounters counters, DateTimeOffset at) =>
-        Add(host, counters.Disks, at) with
-        {
-            Shards = Shards.SetItem(host, ShardRequests.Add(Shards.GetValueOrDefault(host), counters, at)),
-        };
-
-    public DiskIo? Find(string host, ulong disk) =>
-        ByHost.GetValueOrDefault(host, []).FirstOrDefault(io => io.Id == disk);
-
-    /// <summary>Adds a sample of a host's disks. After a restart, a disk has no series until it is used.</summary>
-    public DiskIoRecords Add(string host, Dictionary<ulong, DiskCounters> counters, DateTimeOffset at)
-    {
-        var damaged = ByHost.GetValueOrDefault(host, []).Where(io => io.Damage is not null).Select(io => io.Id);
-        var disks = counters
-            .Keys.Union(damaged)
-            .Select(id => DiskIo.Add(Find(host, id), id, counters.GetValueOrDefault(id) ?? new(), at));
-        return new(ByHost.SetItem(host, [.. disks]), BeganAt ?? at);
-    }
-
-    /// <summary>Adds what another process has measured, unless the disk is known already.</summary>
-    public DiskIoRecords Adopt(string host, DiskIo disk) =>
-        Find(host, disk.Id) is null
-            ? this with
-            {
-                ByHost = ByHost.SetItem(host, ByHost.GetValueOrDefault(host, []).Add(disk)),
-            }
-            : this;
 }

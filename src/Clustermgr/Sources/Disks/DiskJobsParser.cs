@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Disks;
 
 /// <summary>Parses the scheduler's jobs for a disk from /kv/list: {kvs:[{key, value}]}. Each value is a base64-encoded

@@ -2,35 +2,6 @@ using static Clustermgr.Parsing.MetricLines;
 
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The counters of one IO pool of one disk, since the blobnode started.</summary>
-/// <param name="Started">Operations that a worker has taken.</param>
-/// <param name="Milliseconds">The service time of the completed operations.</param>
-public readonly record struct PoolCounters(long Started, long Completed, double Milliseconds);
-
-public readonly record struct ShardId(ulong Vuid, ulong Bid);
-
-/// <param name="WriteErrors">Shard writes that failed on a disk, as opposed to those that were refused.</param>
-public sealed record BlobnodeCounters(Dictionary<ulong, DiskCounters> Disks, RequestCount Shards, long WriteErrors);
-
-public sealed class DiskCounters
-{
-    /// <summary>The read pool, the write pool, and the sum of the rest: CubeFS master adds pools for background work
-    /// and deletions.</summary>
-    public PoolCounters[] Pools { get; } = new PoolCounters[3];
-
-    /// <summary>Corrupt shards found in the current round of data inspection. A shard may be counted twice.</summary>
-    public long BadShards { get; set; }
-
-    /// <summary>The volumes of the bad shards, which only CubeFS v3.4 and v3.5 report.</summary>
-    public HashSet<uint> DamagedVolumes { get; } = [];
-
-    /// <summary>The first few bad shards, if the blobnode names them.</summary>
-    public List<ShardId> NamedShards { get; } = [];
-
-    /// <summary>Whether the current round of data inspection is known to have covered the whole disk.</summary>
-    public bool IsInspected { get; set; }
-}
-
 /// <summary>Streams a blobnode's /metrics, and keeps the families that show the health of its disks.</summary>
 public static class DiskMetricsParser
 {

@@ -1,10 +1,10 @@
-namespace Clustermgr.Sources.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
 
-public sealed record DiskList(DateTimeOffset ReadAt, ImmutableArray<DiskReading> Rows, bool Truncated)
-{
-    /// <summary>The number of rows dropped and strings truncated because of size limits.</summary>
-    public int Cuts { get; init; }
-}
+namespace Clustermgr.Sources.Disks;
 
 /// <summary>The disks that are not normal, merged from the latest list of each state.</summary>
 public sealed record DiskRecords
@@ -223,54 +223,4 @@ public sealed record DiskRecords
             Progress = unread.Count > 0 ? Progress : Progress.RemoveRange(Progress.Keys.Except(states.Keys)),
         };
     }
-}
-
-/// <param name="Since">When the exporter first saw the disk in this state.</param>
-public sealed record DiskRecord(DiskReading Disk, DiskState State, DateTimeOffset Since)
-{
-    public bool IsRepaired => State == DiskState.Repaired;
-
-    public bool IsDropping => State == DiskState.Dropping;
-
-    /// <summary>Whether the disk's repair or drop is pending or in progress.</summary>
-    public bool IsUnderWay => State is DiskState.Broken or DiskState.Repairing or DiskState.Dropping;
-
-    /// <summary>After this time, volumes that were being created when the disk changed state can no longer place units
-    /// on it.</summary>
-    public DateTimeOffset SettledAt => Since + TimeSpan.FromMinutes(10);
-
-    /// <summary>The scheduler task that moves the units off this disk.</summary>
-    public string Task =>
-        State is DiskState.Dropping or DiskState.Dropped ? TaskReading.DiskDrop : TaskReading.DiskRepair;
-}
-
-/// <summary>One row of /disk/list or /disk/droppinglist.</summary>
-public sealed record DiskReading(ulong Id, string Host, string Path, string Idc, string Rack, bool Readonly)
-{
-    /// <summary>Null if chunk counts were not parsed; the same applies to the other counts and sizes.</summary>
-    public long? FreeChunks { get; init; }
-
-    /// <summary>Free chunks including chunk_oversold_ratio. Only CubeFS master reports this field.</summary>
-    public long? OversoldFreeChunks { get; init; }
-
-    /// <summary>Chunks that can take a unit. clustermgr places units by the larger of the two free counts.</summary>
-    public long? UsableChunks =>
-        Readonly ? 0
-        : OversoldFreeChunks > FreeChunks ? OversoldFreeChunks
-        : FreeChunks;
-
-    public long? UsedChunks { get; init; }
-
-    /// <summary>Size and Used are in bytes.</summary>
-    public long? Size { get; init; }
-
-    public long? Used { get; init; }
-}
-
-public sealed record DiskBatch(ImmutableArray<DiskReading> Disks, ulong Marker) : IListBatch
-{
-    public bool IsEmpty => Disks.IsEmpty;
-
-    /// <summary>The number of rows dropped and strings truncated because of size limits.</summary>
-    public int Cuts { get; init; }
 }

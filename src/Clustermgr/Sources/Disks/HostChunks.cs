@@ -1,36 +1,6 @@
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Sources.Disks;
-
-/// <param name="Host">The blobnode's URL.</param>
-/// <param name="Disks">The number of writable disks.</param>
-/// <param name="Free">Free chunks on writable disks only.</param>
-/// <param name="Used">Used chunks on all normal disks.</param>
-public sealed record HostSpace(string Host, string Idc, int Disks, long Free, long Used)
-{
-    public ImmutableArray<DiskChunks> Listed { get; init; } = [];
-
-    public string Rack { get; init; } = "";
-}
-
-public readonly record struct DiskChunks(ulong Id, string Path, long Used, long Free)
-{
-    public bool IsReadonly { get; init; }
-
-    public long Size { get; init; }
-
-    /// <summary>The fraction of chunks in use, rounded to three decimals; null if the disk has no chunks.</summary>
-    public double? UsedShare => Used + (double)Free is > 0 and var all ? Math.Round(1000.0 * Used / all) / 1000 : null;
-}
-
-/// <summary>The capacity available for repairs in one IDC. A repaired unit must stay in its IDC.</summary>
-/// <param name="Hosts">The number of live hosts with a free chunk on a writable disk.</param>
-/// <param name="Usable">Free chunks on the writable disks of live hosts.</param>
-/// <param name="LargestHost">The used plus usable chunks of the largest host. The IDC can absorb the loss of that host
-/// if Usable is at least as large. Null if the IDC has only one host.</param>
-public sealed record IdcReserve(string Idc, int Hosts, long Usable, long? LargestHost)
-{
-    /// <summary>Used chunks on the normal disks of live hosts.</summary>
-    public long Used { get; init; }
-}
 
 /// <summary>The distribution of chunk usage, from 0 to 1, over the normal disks of an IDC.</summary>
 public sealed record IdcBalance(string Idc, double Smallest, double Median, double Largest);

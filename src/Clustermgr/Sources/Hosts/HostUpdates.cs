@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Sources.Hosts;
 
 public static class HostUpdates

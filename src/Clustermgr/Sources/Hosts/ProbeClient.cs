@@ -1,41 +1,14 @@
 using System.IO.Compression;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Parsing;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Timing;
 
 namespace Clustermgr.Sources.Hosts;
 
-public enum ProbeOutcome
-{
-    /// <summary>The response, even an error, could be from the registered process.</summary>
-    Answers,
-    Refused,
-
-    /// <summary>A new connection was accepted, and no response came.</summary>
-    Hung,
-
-    /// <summary>The connection failed or was reset, or an HTTP proxy returned a gateway error.</summary>
-    Unreachable,
-
-    /// <summary>A different process responds at the registered address.</summary>
-    Foreign,
-
-    /// <summary>The probe failed on the exporter's side, so the host's state is unknown.</summary>
-    LocalFailure,
-}
-
 /// <summary>A disk in a blobnode's /stat response. Host and ClusterId are null if the fields are absent.</summary>
 public sealed record LoadedDisk(ulong Id, bool IsBroken, string? Host, ulong? ClusterId);
-
-public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
-{
-    /// <summary>The disks that the blobnode has loaded; null if the response has no disk list.</summary>
-    public IReadOnlyList<LoadedDisk>? Disks { get; init; }
-
-    /// <summary>Whether the blobnode requires a token for /stat that the exporter does not have.</summary>
-    public bool IsRejected { get; init; }
-
-    public bool WasLate { get; init; }
-
-    public string? LocalReason { get; init; }
-}
 
 /// <summary>Probes blobnodes, proxies and schedulers over HTTP. The caller disposes the transport.</summary>
 public sealed class ProbeClient(

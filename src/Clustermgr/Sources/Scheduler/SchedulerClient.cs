@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Refit;
 
 namespace Clustermgr.Sources.Scheduler;
@@ -29,18 +30,4 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
         var old = await _caller.AskAsync(Stats, _api.GetLeaderStatsOfOldReleaseAsync, ct);
         return old.Value is null ? answer : old;
     }
-}
-
-public interface ISchedulerReads
-{
-    [Get("/stats")]
-    Task<HttpResponseMessage> GetStatsAsync(CancellationToken ct);
-
-    /// <summary>Returns 502 with an empty body while the leading scheduler is down.</summary>
-    [Get("/stats/leader")]
-    Task<HttpResponseMessage> GetLeaderStatsAsync(CancellationToken ct);
-
-    /// <summary>The path of /stats/leader in CubeFS v3.2.</summary>
-    [Get("/leader/stats")]
-    Task<HttpResponseMessage> GetLeaderStatsOfOldReleaseAsync(CancellationToken ct);
 }

@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>Parses /stats and /stats/leader. Unknown fields are skipped: they differ between releases, and the

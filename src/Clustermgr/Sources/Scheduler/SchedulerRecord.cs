@@ -1,3 +1,6 @@
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+
 namespace Clustermgr.Sources.Scheduler;
 
 public sealed record SchedulerRecord

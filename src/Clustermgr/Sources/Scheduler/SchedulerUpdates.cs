@@ -1,3 +1,9 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Sources.Scheduler;
 
 public static class SchedulerUpdates

@@ -1,3 +1,6 @@
+using Clustermgr.Parsing;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Sources.Services;
 
 /// <summary>Parses the config key code_mode, which lists enabled and disabled code modes as JSON inside a JSON

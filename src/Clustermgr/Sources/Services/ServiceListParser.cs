@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Services;
 
 internal static class ServiceListParser

@@ -1,3 +1,5 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Switches;
 using Refit;
 
 namespace Clustermgr.Sources.Services;
@@ -26,13 +28,4 @@ public static class ServiceRequests
         this ClustermgrClient client,
         CancellationToken ct
     ) => client.AskAsync(CodeModes, stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.Key, stop), ct);
-}
-
-public interface IServiceReads
-{
-    [Get("/service/list")]
-    Task<HttpResponseMessage> ListAsync(CancellationToken ct);
-
-    [Get("/service/get")]
-    Task<HttpResponseMessage> GetAsync(string name, CancellationToken ct);
 }

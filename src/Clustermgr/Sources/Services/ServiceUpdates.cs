@@ -1,3 +1,9 @@
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+
 namespace Clustermgr.Sources.Services;
 
 public static class ServiceUpdates

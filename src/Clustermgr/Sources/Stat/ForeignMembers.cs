@@ -1,3 +1,6 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Sources.Stat;
 
 /// <summary>Detects configured members that belong to another cluster, after a typo or a reused address. Node IDs

@@ -1,3 +1,6 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Sources.Stat;
 
 public sealed record MemberRecord
@@ -84,28 +87,3 @@ public sealed record MemberRecord
 
     public DateTimeOffset? LastAnswer => Tallies[(int)Endpoint.Stat].LastSuccess;
 }
-
-/// <param name="Polls">The number of requests since startup, indexed by <see cref="Outcome"/>.</param>
-public sealed record EndpointTally(ImmutableArray<long> Polls, TimeSpan? Took, DateTimeOffset? LastSuccess)
-{
-    public Outcome? Outcome { get; init; }
-
-    public DateTimeOffset? At { get; init; }
-
-    public static readonly EndpointTally Zero = new([.. new long[LabelNames.Outcomes.Length]], null, null);
-}
-
-/// <summary>A run of consecutive responses in which one leader reports a peer as inactive.</summary>
-/// <param name="Before">Whether the peer was active before the run; null if unknown.</param>
-public readonly record struct Inactivity(DateTimeOffset Since, DateTimeOffset Latest, int Readings, bool? Before)
-{
-    /// <summary>False once the run is long enough to count; until then, the peer's previous state.</summary>
-    public bool? IsActive =>
-        Readings >= Thresholds.InactiveReadings && Latest - Since >= Thresholds.InactiveAfter ? false : Before;
-}
-
-/// <param name="Since">When the term was first seen. Null if it dates from the first poll, so that startup is not
-/// mistaken for an election.</param>
-public sealed record TermObservation(ulong Term, DateTimeOffset? Since);
-
-public sealed record VoterList(ulong Term, ImmutableArray<ulong> Voters, ImmutableArray<ulong> Learners);

@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Stat;
 
 /// <summary>Parses /stat with the field names of CubeFS master, of the releases v3.2 to v3.5.3, or any mixture. The

@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Refit;
 
 namespace Clustermgr.Sources.Stat;
@@ -63,17 +64,4 @@ public static class StatRequests
         }
         return answer;
     }
-}
-
-public interface IStatReads
-{
-    [Get("/stat")]
-    Task<HttpResponseMessage> GetStatAsync(
-        [Property(ClustermgrTransport.OnConnecting)] Action<bool> onConnecting,
-        CancellationToken ct
-    );
-
-    [Get("/stat")]
-    [Headers("Connection: close")]
-    Task<HttpResponseMessage> GetStatAndDisconnectAsync(CancellationToken ct);
 }

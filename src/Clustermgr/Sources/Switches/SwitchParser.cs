@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Switches;
 
 /// <summary>Parses a /config/get response, which is always a JSON string.</summary>

@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Refit;
 
 namespace Clustermgr.Sources.Switches;
@@ -20,10 +21,4 @@ public static class SwitchRequests
     /// <summary>Only clustermgr's own 404 means that the key is unset; the 404 of an unknown path, or of a proxy, does
     /// not.</summary>
     internal static bool IsUnset(int status, string error) => status == 404 && error == "Not Found";
-}
-
-public interface IConfigReads
-{
-    [Get("/config/get")]
-    Task<HttpResponseMessage> GetAsync(string key, CancellationToken ct);
 }

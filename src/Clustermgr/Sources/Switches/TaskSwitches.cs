@@ -1,22 +1,8 @@
+using Clustermgr.Client;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Sources.Switches;
-
-public enum SwitchState
-{
-    /// <summary>The value is exactly "true".</summary>
-    Enabled,
-
-    /// <summary>The value is "false", or "Disable" as in older CubeFS documentation.</summary>
-    Disabled,
-
-    /// <summary>Any other value, such as "Enable": the server stores it, and the scheduler reads it as off.</summary>
-    Ineffective,
-
-    /// <summary>The key was never set, so /config/get returns 404.</summary>
-    Unset,
-
-    /// <summary>The switch was not read yet, or its value is stale.</summary>
-    Unknown,
-}
 
 /// <summary>The switches of the background tasks: the scheduler reads them every 15 s.</summary>
 public static class TaskSwitches
@@ -91,6 +77,3 @@ public static class TaskSwitches
         && entry.State == SwitchState.Enabled
         && reading.Task(entry.Key) is { Enabled: true };
 }
-
-/// <param name="Raw">The string that /config/get returned; null if the key is unset (404).</param>
-public sealed record SwitchReading(string? Raw);

@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Services;
+
 namespace Clustermgr.Sources.Volumes;
 
 /// <summary>Counts volumes by the number of units that they have on unavailable disks.</summary>

@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Volumes;
 
 public sealed record UnitList(ImmutableArray<UnitId> Units)
@@ -17,5 +19,3 @@ public sealed record UnitList(ImmutableArray<UnitId> Units)
         return new((uint)(vuid >> 32), (byte)(vuid >> 24));
     }
 }
-
-public readonly record struct UnitId(uint Volume, byte Position);

@@ -1,3 +1,5 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Sources.Volumes;
 
 internal static class VolumeBatchParser

@@ -1,36 +1,7 @@
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Sources.Volumes;
-
-/// <param name="Missing">The number of unwritable units, which is the negated health_score.</param>
-public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
-{
-    /// <summary>1 idle, 2 active, 3 locked, 4 unlocking.</summary>
-    public int Status { get; init; }
-
-    /// <summary>Size, Free and Used are in bytes.</summary>
-    public long Size { get; init; }
-
-    public long Free { get; init; }
-
-    public long Used { get; init; }
-
-    /// <summary>The locations of the volume's units; empty if they were not parsed.</summary>
-    public ImmutableArray<VolumeUnit> Units { get; init; } = [];
-
-    /// <summary>Derived from the health score by default. The collector overrides it after evaluating the
-    /// units.</summary>
-    public VolumeDamage Damage { get; init; } = new(CodeMode, Missing, Missing, Missing);
-}
-
-/// <param name="Host">The URL of the disk's blobnode.</param>
-public readonly record struct VolumeUnit(ulong DiskId, string Host);
-
-/// <param name="Bytes">The size of the response body.</param>
-public sealed record VolumeBatch(ImmutableArray<VolumeRow> Volumes, ulong Marker, int Bytes) : IListBatch
-{
-    public bool IsEmpty => Volumes.IsEmpty;
-
-    public static readonly VolumeBatch Empty = new([], 0, 0);
-}
 
 public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumeBatch, VolumeScan>
 {

@@ -1,3 +1,6 @@
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+
 namespace Clustermgr.Sources.Volumes;
 
 /// <summary>Which code modes still have volumes for clients to write to. This needs the volume list, because the count

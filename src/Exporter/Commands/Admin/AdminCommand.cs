@@ -1,16 +1,11 @@
 using System.CommandLine.Parsing;
+using Clustermgr.Admin;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Admin;
-
-/// <param name="Probe">The task switch that is read (linearizably) to check the quorum before the write.</param>
-/// <param name="NeedsList">True if the safety checks need the leader's peer list.</param>
-/// <param name="UnconditionalChecks">The result of the checks that need no response from the cluster.</param>
-internal sealed record RequestedChange(
-    string Probe,
-    bool NeedsList,
-    Planner Plan,
-    GuardResult? UnconditionalChecks = null
-);
 
 /// <summary>Prints the output of a read command and returns the exit code. At least one member has responded.</summary>
 internal delegate Task<int> ShowCluster(AdminSession session, ClusterView view, bool json, CancellationToken ct);
@@ -24,17 +19,17 @@ internal static class AdminCommand
     public static Command CreateRead(
         string name,
         string description,
-        ImmutableArray<Symbol> verbFlags,
+        ImmutableArray<Symbol> commandFlags,
         Func<FlagValues, ShowCluster> read
     )
     {
         var clusters = new ClusterFlags();
         var exporters = new ExporterFlags();
         var output = OutputFlag.Create();
-        return new Verb(
+        return new CliCommand(
             name,
             description,
-            [.. verbFlags, .. clusters.All, .. exporters.All, output],
+            [.. commandFlags, .. clusters.All, .. exporters.All, output],
             (values, session) =>
             {
                 var show = read(values);
@@ -58,19 +53,19 @@ internal static class AdminCommand
     public static Command CreateWrite(
         string name,
         string description,
-        ImmutableArray<Symbol> verbFlags,
+        ImmutableArray<Symbol> commandFlags,
         Func<FlagValues, Action<string>, RequestedChange> read
     )
     {
         var flags = new WriteFlags();
-        return new Verb(
+        return new CliCommand(
             name,
             description,
-            [.. verbFlags, .. flags.All],
+            [.. commandFlags, .. flags.All],
             (values, session) =>
             {
                 values.RefuseContradictions();
-                values.RefuseVariables(verbFlags.OfType<Option>());
+                values.RefuseVariables(commandFlags.OfType<Option>());
                 var change = read(values, session.WriteError);
                 var options = flags.Read(values);
                 var isJson = flags.Json(values);
@@ -103,7 +98,7 @@ internal static class AdminCommand
                         var outcome = exit switch
                         {
                             ExitCodes.Refused => "refused",
-                            ExitCodes.CannotTell => "cannotTell",
+                            ExitCodes.Undetermined => "cannotTell",
                             ExitCodes.Unseen => "unseen",
                             _ when operation is { WasNoOp: true } => "unchanged",
                             _ => options is { DryRun: true } ? "planned" : "done",
@@ -129,7 +124,7 @@ internal static class AdminCommand
                             loaded.Origin,
                             change.Probe,
                             change.NeedsList,
-                            verb => Call(values.Parse, verb)
+                            subcommand => Call(values.Parse, subcommand)
                         );
                         return change.UnconditionalChecks is { } checks && operation.ReportRefusal(checks)
                             ? Task.FromResult(ExitCodes.Refused)
@@ -153,7 +148,7 @@ internal static class AdminCommand
         {
             if (await ClusterFlags.ResolveAsync(loaded, session, strict: true, ct) is not { } config)
             {
-                return ExitCodes.CannotTell;
+                return ExitCodes.Undetermined;
             }
             using var view = new ClusterView(config.Clusters[0], config, session)
             {
@@ -172,8 +167,8 @@ internal static class AdminCommand
     }
 
     /// <summary>Builds a shell-quoted command line that runs another command against the same cluster.</summary>
-    /// <param name="verb">The other command, including its own flags.</param>
-    public static string Call(ParseResult parse, string verb)
+    /// <param name="subcommand">The other command, including its own flags.</param>
+    public static string Call(ParseResult parse, string subcommand)
     {
         var source = parse
             .CommandResult.Children.OfType<OptionResult>()
@@ -183,7 +178,7 @@ internal static class AdminCommand
                     ? [result.Option.Name]
                     : result.Tokens.Select(token => $"{result.Option.Name}={token.Value}")
             );
-        return string.Join(' ', ["clustermgr-exporter", verb, .. source.Select(ShellText.Quote)]);
+        return string.Join(' ', ["clustermgr-exporter", subcommand, .. source.Select(ShellText.Quote)]);
     }
 
     private static bool NamesCluster(Option option) =>
@@ -196,25 +191,4 @@ internal static class AdminCommand
                 || option.Name.StartsWith("--exporter", StringComparison.Ordinal)
             )
         );
-}
-
-internal static class ConsoleSession
-{
-    public static AdminSession Create()
-    {
-        LookupThreads.Reserve();
-        var names = new NameResolver();
-        return new AdminSession(ProgramConsole.Out, ProgramConsole.Error, ProgramConsole.Ask, ProcessEnvironment.Read())
-        {
-            IsTerminal = ProgramConsole.IsErrorOnTerminal,
-            MachineName = Environment.MachineName,
-            LocalExporter = new(ExporterAddress.DefaultUrl),
-            CreateReadTransport = cluster => CollectorFactory.CreateTransport(cluster, names),
-            CreateWriteTransport = cluster =>
-                HttpProxy.AddLogin(
-                    cluster.Proxy,
-                    ClustermgrTransport.Create(CollectorFactory.CreateTlsOptions(cluster.Tls), names, cluster.Proxy)
-                ),
-        };
-    }
 }

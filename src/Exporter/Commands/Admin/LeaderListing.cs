@@ -1,4 +1,11 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Admin;
+using Clustermgr.Analysis;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Admin;
 
@@ -57,20 +64,6 @@ internal static class LeaderListing
 
     private static string JoinOrNone(IEnumerable<string> names) =>
         string.Join(", ", names) is { Length: > 0 } joined ? joined : "none";
-}
-
-/// <param name="CouldLead">Node ids of the members that could become leader, smallest lag first.</param>
-internal sealed record LeaderShowDocument(
-    int Version,
-    string Cluster,
-    LeadingMember? Leader,
-    ImmutableArray<string> Followers,
-    ImmutableArray<string> CouldLead
-)
-{
-    // The snake_case field names of earlier releases are kept for existing scripts.
-    [JsonPropertyName("could_lead")]
-    public ImmutableArray<string> OldCouldLead => CouldLead;
 }
 
 /// <param name="TransferTo">The target node of a leadership transfer; null if none is in progress.</param>

@@ -1,3 +1,8 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+
 namespace ClustermgrExporter.Commands.Admin;
 
 internal static class MemberArguments

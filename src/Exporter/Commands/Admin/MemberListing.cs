@@ -1,4 +1,15 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Admin;
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Admin;
 
@@ -60,21 +71,6 @@ internal static class MemberListing
     /// because their node id is unknown.</summary>
     private static IEnumerable<MemberRecord> FindUnlistedMembers(ClusterAnalysis analysis) =>
         analysis.Snapshot.Members.Where(member => member.NodeId is { } id && PeerLookup.Find(analysis, id) is null);
-}
-
-/// <param name="NotListed">Members that are configured but missing from the leader's peer list.</param>
-internal sealed record MemberListDocument(
-    int Version,
-    string Cluster,
-    int? Voters,
-    int? Quorum,
-    ImmutableArray<ListedMember> Members,
-    ImmutableArray<string> NotListed
-)
-{
-    // The snake_case field names of earlier releases are kept for existing scripts.
-    [JsonPropertyName("not_listed")]
-    public ImmutableArray<string> OldNotListed => NotListed;
 }
 
 /// <param name="Member">The member's name in the configuration; null if it is not configured.</param>

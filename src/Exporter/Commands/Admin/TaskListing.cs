@@ -1,3 +1,12 @@
+using Clustermgr.Admin;
+using Clustermgr.Analysis;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Commands.Admin;
 
 internal static class TaskListing
@@ -50,8 +59,6 @@ internal static class TaskListing
             _ => "",
         };
 }
-
-internal sealed record TaskListDocument(int Version, string Cluster, ImmutableArray<ListedTask> Tasks);
 
 /// <param name="Value">The exact stored value; null if the switch is unset or could not be read.</param>
 internal sealed record ListedTask(string Key, string State, string? Value, string? Wanted)

@@ -1,3 +1,8 @@
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrSimulator.Scenarios;
+
 namespace ClustermgrExporter.Commands.Demo;
 
 /// <summary>The text that demo and simulate print at startup: URLs, scenario steps and commands to try.</summary>

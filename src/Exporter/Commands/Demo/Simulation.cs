@@ -1,11 +1,15 @@
-namespace ClustermgrExporter.Commands.Demo;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Commands.Serve;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Terminal;
+using ClustermgrSimulator;
+using ClustermgrSimulator.Network;
+using ClustermgrSimulator.Scenarios;
 
-/// <param name="Members">The member URLs, ordered by node id.</param>
-internal sealed record RunningCluster(string Name, Scenario Scenario, SimulatedCluster Cluster, Uri[] Members)
-{
-    public string Flags =>
-        string.Join(' ', Members.Select(url => $"--clustermgr.url={url.GetLeftPart(UriPartial.Authority)}"));
-}
+namespace ClustermgrExporter.Commands.Demo;
 
 internal sealed class Simulation(List<RunningCluster> clusters, SimulatorServer server) : IAsyncDisposable
 {
@@ -89,7 +93,7 @@ internal sealed class Simulation(List<RunningCluster> clusters, SimulatorServer 
     {
         ProgramConsole.Write(guide, log);
         _ = ReadCommandsAsync();
-        await ServeVerb.WaitForShutdownAsync(ct);
+        await ServeCommand.WaitForShutdownAsync(ct);
 
         async Task ReadCommandsAsync()
         {

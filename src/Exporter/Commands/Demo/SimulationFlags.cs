@@ -1,3 +1,10 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrSimulator;
+using ClustermgrSimulator.Scenarios;
+
 namespace ClustermgrExporter.Commands.Demo;
 
 internal sealed class SimulationFlags

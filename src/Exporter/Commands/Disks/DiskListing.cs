@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Commands.Disks;
 
 internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskListOptions options)
@@ -147,31 +154,4 @@ internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskL
     private static string Percent(double share) => (100 * share).ToString("0.0", CultureInfo.InvariantCulture) + "%";
 
     private static string Number(double number) => number.ToString("#,0", CultureInfo.InvariantCulture);
-}
-
-internal sealed record DiskListDocument(int Version, string Cluster, IEnumerable<ListedDiskDocument> Disks);
-
-internal sealed class ListedDiskDocument(ListedDisk listed)
-{
-    private DiskReading Disk => listed.Disk;
-
-    public string Id => JsonText.FormatId(Disk.Id);
-    public string Idc => Disk.Idc;
-    public string Rack => Disk.Rack;
-    public string Host => Disk.Host;
-    public string Path => Disk.Path;
-    public string State => listed.State.Name;
-    public bool Silent => listed.IsExpired;
-    public string Health => LabelNames.ToLabel(listed.Measured.Health);
-    public double? LatencySeconds => listed.Measured.LatencySeconds;
-    public double? PeerLatencySeconds => listed.Measured.PeerLatencySeconds;
-    public long? BadShards => listed.Measured.BadShards;
-    public long? SizeBytes => Disk.Size;
-    public long? UsedBytes => Disk.Used;
-
-    public double? UsedShare => DiskUse.Of([listed]).Share;
-
-    public long? ChunksUsed => Disk.UsedChunks;
-    public long? ChunksFree => Disk.FreeChunks;
-    public long? ChunksUsable => listed.UsableChunks;
 }

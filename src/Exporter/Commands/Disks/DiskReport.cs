@@ -1,3 +1,16 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Collection;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Commands.Status;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Commands.Disks;
 
 /// <param name="Since">When this command first observed the disk's current state.</param>

@@ -1,3 +1,13 @@
+using Clustermgr.Admin;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using ClustermgrSimulator;
+
 namespace ClustermgrExporter.Commands.Disks;
 
 /// <summary>Shows the progress of a disk repair or drop on stderr. A terminal gets one line that is updated in place;

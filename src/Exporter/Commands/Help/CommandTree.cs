@@ -1,4 +1,5 @@
 using System.CommandLine.Completions;
+using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Commands.Help;
 
@@ -22,10 +23,10 @@ internal static class CommandTree
 
         private Command? Parent => command.Parents.OfType<Command>().FirstOrDefault();
 
-        public IEnumerable<Command> Verbs => command.Subcommands.Where(verb => !verb.Hidden);
+        public IEnumerable<Command> Commands => command.Subcommands.Where(subcommand => !subcommand.Hidden);
 
         /// <summary>The command itself, followed by all commands below it.</summary>
-        public IEnumerable<Command> Tree => command.Verbs.SelectMany(verb => verb.Tree).Prepend(command);
+        public IEnumerable<Command> Tree => command.Commands.SelectMany(subcommand => subcommand.Tree).Prepend(command);
 
         public IEnumerable<Option> Flags =>
             command

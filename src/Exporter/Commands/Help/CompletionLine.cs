@@ -1,3 +1,6 @@
+using Clustermgr.Admin;
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Commands.Help;
 
 /// <summary>Implements <c>completion line</c>: returns the candidates for the word at the cursor as "word TAB summary",
@@ -15,14 +18,16 @@ internal static class CompletionLine
     )
     {
         var cursor = typed.LastOrDefault("");
-        var verb = root;
+        var subcommand = root;
         Option? flag = null;
         foreach (var word in typed.SkipLast(1))
         {
             // The word after a flag that takes a value is that value, even if it looks like a command name.
             var isValue = flag is not null;
             flag = isValue ? null : FindFlag(root, word);
-            verb = isValue ? verb : verb.Verbs.FirstOrDefault(below => below.Name == word, verb);
+            subcommand = isValue
+                ? subcommand
+                : subcommand.Commands.FirstOrDefault(below => below.Name == word, subcommand);
         }
         var before = "";
         if (flag is null && cursor.StartsWith("--", StringComparison.Ordinal) && cursor.IndexOf('=') is var end and > 0)
@@ -45,12 +50,12 @@ internal static class CompletionLine
         }
         else
         {
-            offered = verb
-                .Verbs.Select(below => (below.Name, below.Summary))
-                .Concat((verb.Argument?.Choices ?? []).Select(word => (word, "")));
+            offered = subcommand
+                .Commands.Select(below => (below.Name, below.Summary))
+                .Concat((subcommand.Argument?.Choices ?? []).Select(word => (word, "")));
             if (cursor.StartsWith('-') || !offered.Any())
             {
-                offered = verb.Flags.Select(option =>
+                offered = subcommand.Flags.Select(option =>
                     ($"{option.Name}{(option.Placeholder is null ? "" : "=")}", option.Summary)
                 );
             }
@@ -62,6 +67,6 @@ internal static class CompletionLine
 
     private static Option? FindFlag(Command root, string name) =>
         root
-            .Tree.SelectMany(verb => verb.Flags)
+            .Tree.SelectMany(subcommand => subcommand.Flags)
             .FirstOrDefault(flag => flag.Placeholder is not null && flag.ShortNames.Append(flag.Name).Contains(name));
 }

@@ -1,4 +1,6 @@
 using System.CommandLine.Parsing;
+using Clustermgr.Admin;
+using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Commands.Help;
 
@@ -46,8 +48,8 @@ internal static partial class CompletionValues
         // Skip the flag being completed, whose partial value must not select a cluster, and the irrelevant
         // --rules.file.
         var known = flags.All.Where(option => option.Name != flag && option.Name != "--rules.file");
-        var verb = new Verb("values", "", [.. known], (_, _) => _ => Task.FromResult(ExitCodes.Done));
-        var parse = verb.Parse(line, new ParserConfiguration { ResponseFileTokenReplacer = null });
+        var subcommand = new CliCommand("values", "", [.. known], (_, _) => _ => Task.FromResult(ExitCodes.Done));
+        var parse = subcommand.Parse(line, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parse.Errors.Any(error => error.SymbolResult is OptionResult))
         {
             return [];

@@ -1,5 +1,8 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Terminal;
+using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Help;
 
@@ -21,7 +24,7 @@ internal static class HelpText
         ("General", ["--help", "--version"]),
     ];
 
-    private static readonly (string Title, string[] Verbs)[] VerbGroups =
+    private static readonly (string Title, string[] Commands)[] CommandGroups =
     [
         ("Run", ["serve", "healthcheck", "alerting"]),
         ("Inspect", ["demo", "simulate", "status", "history", "runbook", "rehearse"]),
@@ -39,34 +42,43 @@ internal static class HelpText
     }
 
     /// <param name="columns">The terminal width; null to disable wrapping.</param>
-    public static string Generate(Command verb, int? columns)
+    public static string Generate(Command subcommand, int? columns)
     {
         // Wrap only overlong lines, so that manually aligned lines keep their layout.
-        var lines = verb
+        var lines = subcommand
             .Text.Split('\n')
             .SelectMany(line =>
                 line.Length > columns ? TextWidth.Wrap(line, Math.Max(MinTextColumns, columns.Value)) : [line]
             );
         var text = new StringBuilder().AppendJoin('\n', lines).Append('\n');
         var command =
-            verb is RootCommand ? "[COMMAND]"
-            : verb.Verbs.Any() ? "COMMAND"
+            subcommand is RootCommand ? "[COMMAND]"
+            : subcommand.Commands.Any() ? "COMMAND"
             : "";
-        string[] usage = ["clustermgr-exporter", verb.Path, verb.Argument?.Name ?? "", command, "[FLAG...]"];
+        string[] usage =
+        [
+            "clustermgr-exporter",
+            subcommand.Path,
+            subcommand.Argument?.Name ?? "",
+            command,
+            "[FLAG...]",
+        ];
         text.Append($"\nUsage:\n  {string.Join(' ', usage.Where(word => word.Length > 0))}\n");
-        if (verb.Argument is { } argument && argument.Choices.Any())
+        if (subcommand.Argument is { } argument && argument.Choices.Any())
         {
             text.Append($"\n{argument.Name}:\n");
             Wrap(text, "", string.Join(", ", argument.Choices), 0, columns);
         }
         (string, string[])[] groups =
-            verb is RootCommand ? VerbGroups : [("Commands", [.. verb.Verbs.Select(below => below.Name)])];
+            subcommand is RootCommand
+                ? CommandGroups
+                : [("Commands", [.. subcommand.Commands.Select(below => below.Name)])];
         foreach (var (title, names) in groups)
         {
-            var verbs = verb.Verbs.Where(below => names.Contains(below.Name));
-            Section(text, title, [.. verbs.Select(below => (below.Name, below.Summary))], columns);
+            var subcommands = subcommand.Commands.Where(below => names.Contains(below.Name));
+            Section(text, title, [.. subcommands.Select(below => (below.Name, below.Summary))], columns);
         }
-        var flags = verb.Flags.ToLookup(GetGroup, flag => (FormatNames(flag), flag.Text));
+        var flags = subcommand.Flags.ToLookup(GetGroup, flag => (FormatNames(flag), flag.Text));
         foreach (var (title, _) in FlagGroups)
         {
             Section(text, title, [.. flags[title]], columns);

@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Commands.Help;
 
 internal static class ManPage
@@ -20,7 +22,7 @@ internal static class ManPage
 
     public static string Generate(Command root, string version)
     {
-        var verbs = root.Tree.ToList();
+        var subcommands = root.Tree.ToList();
         var page = new List<string>();
         page.Add($".TH CLUSTERMGR\\-EXPORTER 1 \"\" \"clustermgr\\-exporter {Escape(version)}\" \"User Commands\"");
         page.Add(".ad l\n.nh"); // no hyphenation: a hyphenated flag cannot be copied and pasted
@@ -31,20 +33,20 @@ internal static class ManPage
         page.Add(".SH DESCRIPTION");
         Paragraphs(page, root.Text);
         page.Add(".SH COMMANDS");
-        foreach (var verb in verbs.Where(verb => !verb.Verbs.Any()))
+        foreach (var subcommand in subcommands.Where(subcommand => !subcommand.Commands.Any()))
         {
-            page.Add($".SS {Escape(verb.Path)} {verb.Argument?.Name}".TrimEnd());
-            Paragraphs(page, verb.Text);
-            if (verb.Argument is { } argument && argument.Choices.Any())
+            page.Add($".SS {Escape(subcommand.Path)} {subcommand.Argument?.Name}".TrimEnd());
+            Paragraphs(page, subcommand.Text);
+            if (subcommand.Argument is { } argument && argument.Choices.Any())
             {
                 page.Add($".PP\n{argument.Name} is one of: {Escape(string.Join(", ", argument.Choices))}.");
             }
-            page.Add($".PP\nFlags: {Escape(string.Join(", ", verb.Flags.Select(flag => flag.Name)))}.");
+            page.Add($".PP\nFlags: {Escape(string.Join(", ", subcommand.Flags.Select(flag => flag.Name)))}.");
         }
         page.Add(".SH FLAGS");
         foreach (
-            var flags in verbs
-                .SelectMany(verb => verb.Flags.Select(flag => (Flag: flag, verb.Path)))
+            var flags in subcommands
+                .SelectMany(subcommand => subcommand.Flags.Select(flag => (Flag: flag, subcommand.Path)))
                 .GroupBy(entry => (entry.Flag.Name, entry.Flag.Text))
                 .OrderBy(group => group.Key.Name, StringComparer.Ordinal)
         )
@@ -55,7 +57,7 @@ internal static class ManPage
             page.Add($".TP\n{string.Join(", ", names)}{value}");
             page.Add(Escape(flag.Text.ReplaceLineEndings(" ")));
             var paths = flags.Select(entry => entry.Path).Where(path => path.Length > 0).ToList();
-            if (paths.Count > 0 && paths.Count < verbs.Count - 1)
+            if (paths.Count > 0 && paths.Count < subcommands.Count - 1)
             {
                 page.Add($"Of {Escape(string.Join(", ", paths))}.");
             }
@@ -92,14 +94,4 @@ internal static class ManPage
         var escaped = text.Replace(@"\", @"\e", StringComparison.Ordinal).Replace("-", @"\-", StringComparison.Ordinal);
         return escaped.StartsWith('.') || escaped.StartsWith('\'') ? $"\\&{escaped}" : escaped;
     }
-}
-
-internal static class ManVerb
-{
-    public static Command Create() =>
-        Verb.Print(
-            "man",
-            "Print the manual page. Example: clustermgr-exporter man | man -l -",
-            values => ManPage.Generate(values.Parse.RootCommandResult.Command, BuildVersion.Current.Version)
-        );
 }

@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Hosting;
+using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Rehearse;
-
-/// <summary>Returns the value of an alert's label; empty if the alert lacks it.</summary>
-internal delegate string AlertLabels(string name);
 
 internal sealed record AlertRoute(
     ImmutableArray<string> Matchers,

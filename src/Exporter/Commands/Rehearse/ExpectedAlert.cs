@@ -1,3 +1,9 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>An alert that a rehearsal is predicted to fire. Times count from the start of the rehearsal.</summary>

@@ -1,3 +1,12 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Polling;
+using ClustermgrSimulator;
+using ClustermgrSimulator.Network;
+using ClustermgrSimulator.Scenarios;
 using Serilog.Core;
 
 namespace ClustermgrExporter.Commands.Rehearse;

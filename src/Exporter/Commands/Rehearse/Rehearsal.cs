@@ -1,3 +1,11 @@
+using Clustermgr.Analysis;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrSimulator;
+
 namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>An alert that fired during a rehearsal. Times count from the start of the rehearsal.</summary>

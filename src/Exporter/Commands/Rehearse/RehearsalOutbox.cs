@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
 using Serilog.Core;
 using Serilog.Events;
 

@@ -1,3 +1,10 @@
+using Clustermgr.Admin;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Terminal;
+using ClustermgrSimulator.Scenarios;
+
 namespace ClustermgrExporter.Commands.Rehearse;
 
 internal static class RehearsalText

@@ -1,15 +1,13 @@
-namespace ClustermgrExporter.Commands.Rehearse;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Demo;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrSimulator.Scenarios;
 
-/// <param name="Alertmanager">Where to send alerts; null to serve metrics for Prometheus instead.</param>
-/// <param name="Duration">Null to run until every paging alert has fired.</param>
-/// <param name="Force">True to run even if the rehearsal could be mistaken for a real cluster.</param>
-internal sealed record RehearsalPlan(
-    Scenario Scenario,
-    string Cluster,
-    AlertmanagerConfig? Alertmanager,
-    TimeSpan? Duration,
-    bool Force
-);
+namespace ClustermgrExporter.Commands.Rehearse;
 
 internal sealed partial class RehearseFlags
 {

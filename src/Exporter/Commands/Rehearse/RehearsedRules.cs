@@ -1,4 +1,8 @@
+using Clustermgr.Analysis;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Alerting.Sending;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,3 +1,11 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>The user's alerting setup that a rehearsal imitates: rules, labels and links.</summary>

@@ -1,3 +1,6 @@
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>Wraps rules and dashboards in Kubernetes manifests. Works on text, so that comments are

@@ -1,3 +1,10 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Hosting;
+
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>Edits an alert rules file as text, so that comments and unchanged lines are preserved.</summary>

@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>Label matchers from --selector. They are added to every selector of the exporter's series, to restrict

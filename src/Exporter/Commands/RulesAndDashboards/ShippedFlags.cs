@@ -1,3 +1,8 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
@@ -116,27 +121,4 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
 
     [GeneratedRegex("^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$")]
     private static partial Regex LabelValue();
-}
-
-/// <summary>The user's customizations that apply to both rules and dashboards.</summary>
-/// <param name="Kubernetes">How to wrap the output in Kubernetes manifests; null for plain files.</param>
-/// <param name="Severities">Maps built-in severity names to the user's names.</param>
-internal sealed record ShippedOptions(
-    KubernetesObjects? Kubernetes,
-    SelectorText? Selector,
-    ImmutableDictionary<string, string> Severities
-)
-{
-    public string Rename(string severity) => Severities.GetValueOrDefault(severity, severity);
-
-    /// <summary>Renames a severity of either shipped rules file.</summary>
-    public string RenameShipped(string severity) => Severities.GetValueOrDefault(GetClassic(severity), severity);
-
-    public static string GetClassic(string severity) =>
-        severity switch
-        {
-            "critical" => "page",
-            "warning" => "ticket",
-            _ => severity,
-        };
 }

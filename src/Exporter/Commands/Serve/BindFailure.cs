@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
 using Microsoft.AspNetCore.Connections;
 
 namespace ClustermgrExporter.Commands.Serve;

@@ -1,3 +1,11 @@
+using Clustermgr.Admin;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Hosting;
+
 namespace ClustermgrExporter.Commands.Serve;
 
 internal static class ConfigCheck

@@ -1,3 +1,7 @@
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Logging;
+using ClustermgrExporter.Polling;
 using Serilog.Events;
 
 namespace ClustermgrExporter.Commands.Serve;
@@ -108,12 +112,3 @@ internal sealed class ServeFlags
             _ => LogEventLevel.Information,
         };
 }
-
-/// <param name="Source">The source of the configuration; null if the clusters are simulated.</param>
-internal sealed record ServeOptions(
-    ConfigSource? Source,
-    ServerOptions Server,
-    LogEventLevel LogLevel,
-    LogFormat LogFormat,
-    bool CheckOnly
-);

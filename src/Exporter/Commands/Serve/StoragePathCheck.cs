@@ -1,5 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Serve;
 

@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Hosting;
 using Microsoft.Extensions.Hosting.Systemd;
 
 namespace ClustermgrExporter.Commands.Serve;

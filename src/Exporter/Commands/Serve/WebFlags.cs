@@ -1,3 +1,10 @@
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Web;
+
 namespace ClustermgrExporter.Commands.Serve;
 
 internal sealed class WebFlags

@@ -1,3 +1,8 @@
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands.Setup;
 
 /// <summary>What a site's pages look like, and where Prometheus sends them.</summary>

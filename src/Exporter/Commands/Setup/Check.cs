@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Admin;
+using Clustermgr.Client;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,3 +1,17 @@
+using Clustermgr.Admin;
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Services;
+using ClustermgrExporter.Commands.Status;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Hosting;
+using ClustermgrExporter.Logging;
+
 namespace ClustermgrExporter.Commands.Setup;
 
 /// <summary>Checks which processes of a cluster this machine can reach.</summary>

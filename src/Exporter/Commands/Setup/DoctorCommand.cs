@@ -1,3 +1,15 @@
+using Clustermgr.Admin;
+using Clustermgr.Client;
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Commands.Setup;
 
 internal static class DoctorCommand
@@ -29,7 +41,7 @@ internal static class DoctorCommand
             9093
         );
         var output = OutputFlag.Create();
-        return new Verb(
+        return new CliCommand(
             "doctor",
             Help,
             [.. clusters.All, .. exporterFlags.All, .. prometheusFlags.All, .. alertmanagerFlags.All, output],

@@ -1,3 +1,11 @@
+using Clustermgr.Admin;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands.Setup;
 
 internal static class InitCommand
@@ -37,7 +45,7 @@ internal static class InitCommand
             "Directory to write (default: clustermgr). Example: --output=/etc/clustermgr-exporter"
         );
         var helm = Flag.Switch("--helm", "Write values for the Helm chart instead");
-        return new Verb(
+        return new CliCommand(
             "init",
             Help,
             [addresses, name, access, secret, authority, output, helm],

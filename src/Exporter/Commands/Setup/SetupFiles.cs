@@ -1,3 +1,12 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Commands.RulesAndDashboards;
+using ClustermgrExporter.Web;
+using ClustermgrSimulator;
+
 namespace ClustermgrExporter.Commands.Setup;
 
 /// <summary>The files that init writes.</summary>
@@ -65,7 +74,7 @@ internal sealed record SetupFiles(
                 ),
                 ("scrape-job.yaml", ScrapeJob),
                 (DirectRules.ShippedFile, CompactRules.ReadText()),
-                .. DashboardsVerb
+                .. DashboardsCommand
                     .Names.Select(name => $"dashboards/{name}.json")
                     .Select(file => (file, Assets.ReadText(file, typeof(SetupFiles)))),
             ];

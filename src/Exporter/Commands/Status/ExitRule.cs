@@ -1,3 +1,9 @@
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Collection;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Commands.Status;
 
 /// <param name="FailOn">The lowest alert severity that causes a nonzero exit code.</param>
@@ -27,7 +33,7 @@ internal readonly record struct ExitRule(
             : state switch
             {
                 ClusterState.Healthy => ExitCodes.Done,
-                ClusterState.Unknown => ExitCodes.CannotTell,
+                ClusterState.Unknown => ExitCodes.Undetermined,
                 _ => ExitCodes.Findings,
             };
 

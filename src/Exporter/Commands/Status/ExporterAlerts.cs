@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>The alerts of all clusters of a running exporter, and its reports on the requested clusters.</summary>

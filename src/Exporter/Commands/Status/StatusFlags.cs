@@ -1,32 +1,11 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Commands.Status;
-
-/// <param name="Colour">Null to use color only on a terminal.</param>
-/// <param name="Watch">The interval of --watch; null to poll once.</param>
-/// <param name="Exporter">The exporter to query for pending and firing alerts, if any.</param>
-/// <param name="Wide">True to show all columns, and full details even for several clusters.</param>
-internal sealed record StatusOptions(
-    bool Json,
-    bool? Colour,
-    ExitRule Exit,
-    TimeSpan? Watch,
-    ExporterAddress? Exporter = null,
-    bool Wide = false,
-    bool Volumes = false
-)
-{
-    /// <summary>Whether volumes must be read. That requires polling the members directly instead of querying an
-    /// exporter.</summary>
-    public bool Scans => Volumes || !SimulatedRemoval.IsEmpty;
-
-    /// <summary>Whether all volumes are scanned. JSON output of --without-* needs this, because scripts read
-    /// volumeScan.</summary>
-    public bool ScansAll => Volumes || (Json && Scans);
-
-    public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
-
-    /// <summary>Whether the local exporter may be queried for a sidecar's peers if --exporter is not given.</summary>
-    public bool AsksLocalExporter { get; init; }
-}
 
 internal sealed class StatusFlags
 {

@@ -1,4 +1,24 @@
 using System.Collections.Concurrent;
+using Clustermgr.Admin;
+using Clustermgr.Admin.Disks;
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Sources.Volumes;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Logging;
+using ClustermgrExporter.Polling;
+using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Status;
 
@@ -90,7 +110,7 @@ internal sealed class StatusPoll(
             round < MaxPolls
                 && (
                     !collector.State.Analysis.Diagnosis.CanDecide
-                    || Handicaps.IsAnyInTransition(collector.State.Analysis.Raft)
+                    || LeaderEligibility.IsAnyInTransition(collector.State.Analysis.Raft)
                     || (round == 1 && ForeignMembers.DescribeDoubt(collector.State.Snapshot) is not null)
                 );
             round++
@@ -129,7 +149,7 @@ internal sealed class StatusPoll(
             report = await ScanAsync(collector, report, ct);
         }
         var alerts = ClusterRuleEvaluator.EvaluateOnce(_rules, report.Analysis);
-        return report with { Page = report.Page with { Evaluated = alerts } };
+        return report with { Status = report.Status with { Evaluated = alerts } };
 
         async Task<ClusterAnalysis> PollAgainAsync(CancellationToken stop)
         {
@@ -158,7 +178,7 @@ internal sealed class StatusPoll(
         );
         return report with
         {
-            Page = new(analysis),
+            Status = new(analysis),
             Notes = [.. report.Notes, .. scan.Remarks, .. scan.Notes],
             Impact = scan.Impact,
             IsImpactUnknown = scan.IsInconclusive,

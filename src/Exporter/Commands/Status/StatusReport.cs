@@ -1,49 +1,20 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Commands.Status;
-
-/// <summary>The status of one cluster, from either a one-off check of its members or a running exporter.</summary>
-internal interface IClusterReport
-{
-    string Cluster { get; }
-
-    DateTimeOffset At { get; }
-
-    VerdictKind Kind { get; }
-
-    /// <summary>Returns the highest severity of the firing and, unless onlyNow is set, pending alerts; null without
-    /// alerts.</summary>
-    Severity? GetWorst(bool onlyNow);
-
-    /// <summary>Whether a running exporter reports a firing page; null if no exporter provided alerts.</summary>
-    bool? IsPageFiring { get; }
-
-    /// <summary>Whether the report includes the alerts that need history, which only a running exporter can
-    /// evaluate.</summary>
-    bool HasHistory { get; }
-
-    /// <summary>Why the queried exporter provided no alerts; null if it did, or if none was queried.</summary>
-    string? Gap => null;
-
-    /// <summary>The impact of the removal that --without-* simulates, if any.</summary>
-    RemovalImpact? Impact => null;
-
-    /// <summary>True if the impact of --without-* could not be determined. A script must then not proceed with the
-    /// removal.</summary>
-    bool IsImpactUnknown => false;
-
-    /// <summary>The sort key of the report: the most urgent cluster is printed first.</summary>
-    int Urgency { get; }
-
-    /// <param name="watched">True with --watch, where repeated polls reveal when each alert began.</param>
-    ReportDocument CreateDocument(bool watched);
-
-    object CreateJson(ExitRule exit);
-}
 
 /// <summary>The result of a one-off check of a cluster's members.</summary>
 /// <param name="Notes">Sentences about data that could not be read, with remediation.</param>
-internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Notes) : IClusterReport
+internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string> Notes) : IClusterReport
 {
-    public ClusterAnalysis Analysis => Page.Analysis;
+    public ClusterAnalysis Analysis => Status.Analysis;
 
     public string Cluster => Analysis.Snapshot.Cluster;
 
@@ -59,7 +30,7 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
     public VerdictKind Kind => Verdict.Kind;
 
     public Severity? GetWorst(bool onlyNow) =>
-        Page
+        Status
             .Alerts.Where(alert => !onlyNow || alert.FiresAt is null)
             .Select(alert => (Severity?)alert.Severity)
             .Concat(Alerts?.GetSeverities(Cluster, onlyNow) ?? [])
@@ -73,8 +44,8 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
 
     public int Urgency =>
         Math.Max(
-            Page.Urgency,
-            IsPageFiring is true ? ClusterPage.GetUrgency(Clustermgr.Analysis.Incidents.Impact.ClientsSoon) : 0
+            Status.Urgency,
+            IsPageFiring is true ? ClusterStatus.GetUrgency(Clustermgr.Analysis.Incidents.Impact.ClientsSoon) : 0
         );
 
     /// <summary>The overall verdict from this check and the exporter's alerts. With --without-*, its text starts with
@@ -83,7 +54,7 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
     {
         get
         {
-            var polled = Page.Verdict;
+            var polled = Status.Verdict;
             var now =
                 polled.Kind != VerdictKind.Healthy ? polled
                 : IsPageFiring is true ? new(VerdictKind.Findings, "not healthy, the exporter has a page")
@@ -104,7 +75,7 @@ internal sealed record StatusReport(ClusterPage Page, ImmutableArray<string> Not
 
     public ReportDocument CreateDocument(bool watched) =>
         StatusDocument.Create(
-            Page,
+            Status,
             new(
                 Verdict.Text,
                 Kind == VerdictKind.Healthy && Gap is not null

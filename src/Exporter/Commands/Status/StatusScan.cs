@@ -1,3 +1,11 @@
+using Clustermgr.Admin.Disks;
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Collection;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Volumes;
+
 namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>Scans the volumes of a cluster on demand: all volumes, or only those that a simulated removal

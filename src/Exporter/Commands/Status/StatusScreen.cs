@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Terminal;
+
 namespace ClustermgrExporter.Commands.Status;
 
 /// <param name="terminal">Returns the terminal size, or null if stdout is not a terminal.</param>
@@ -63,11 +68,11 @@ internal sealed class StatusScreen(
     private StatusReport WithStartTimes(StatusReport report)
     {
         var before = _before?.OfType<StatusReport>().FirstOrDefault(other => other.Cluster == report.Cluster);
-        if (report.Page.Evaluated is not { } alerts || options.Watch is null)
+        if (report.Status.Evaluated is not { } alerts || options.Watch is null)
         {
             return report;
         }
-        var known = (before?.Page.Evaluated ?? AlertList.None).Alerts.ToDictionary(
+        var known = (before?.Status.Evaluated ?? AlertList.None).Alerts.ToDictionary(
             alert => (alert.Name, alert.Severity, alert.Key),
             alert => alert.Since
         );
@@ -80,6 +85,6 @@ internal sealed class StatusScreen(
                     : alert.Since,
             }
         );
-        return report with { Page = report.Page with { Evaluated = alerts with { Alerts = [.. updated] } } };
+        return report with { Status = report.Status with { Evaluated = alerts with { Alerts = [.. updated] } } };
     }
 }

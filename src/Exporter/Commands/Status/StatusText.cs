@@ -1,3 +1,10 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Help;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Commands.Status;
 
 internal static class StatusText

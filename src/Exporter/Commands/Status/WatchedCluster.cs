@@ -1,9 +1,13 @@
 using System.Text.Json.Nodes;
+using Clustermgr.Analysis.Incidents;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>The status of a cluster as reported by a running exporter.</summary>
-internal sealed class WatchedCluster(ApiClusterPage page, ReportDocument document, ExporterAlerts alerts)
+internal sealed class WatchedCluster(ApiClusterResponse page, ReportDocument document, ExporterAlerts alerts)
     : IClusterReport
 {
     public string Cluster => document.Cluster;
@@ -22,7 +26,7 @@ internal sealed class WatchedCluster(ApiClusterPage page, ReportDocument documen
     public int Urgency =>
         Kind == VerdictKind.Healthy
             ? 0
-            : ClusterPage.GetUrgency(GetImpact()) + (10 * page.Facts.Pages) + page.Facts.Tickets;
+            : ClusterStatus.GetUrgency(GetImpact()) + (10 * page.Facts.Pages) + page.Facts.Tickets;
 
     public ReportDocument CreateDocument(bool watched) => document;
 

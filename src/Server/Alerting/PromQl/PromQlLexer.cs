@@ -1,17 +1,6 @@
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Alerting.PromQl;
-
-internal enum TokenKind
-{
-    End,
-    Word,
-    Number,
-    Duration,
-    Text,
-    Symbol,
-}
-
-/// <param name="Number">The value of a number token, or the seconds of a duration token.</param>
-internal readonly record struct Token(TokenKind Kind, string Text, double Number = 0);
 
 internal static partial class PromQlLexer
 {

@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Turns firing alerts into Alertmanager messages; <see cref="DeliveredAlerts"/> decides when to send

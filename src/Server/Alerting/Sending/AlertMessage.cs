@@ -1,20 +1,8 @@
 using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
+using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Alerting.Sending;
-
-/// <summary>Whether the exporter sends an alert itself or leaves it to Prometheus.</summary>
-internal enum Sending
-{
-    Always,
-
-    /// <summary>Prometheus is about to take over. Until then, an already delivered alert is resent so it does not
-    /// expire.</summary>
-    UntilTakenOver,
-
-    /// <summary>Prometheus sends the alert.</summary>
-    Never,
-}
 
 /// <param name="EndsAt">When the alert resolved or, while it fires, when it expires unless it is resent.</param>
 /// <param name="GeneratorUrl">A link to the cluster's status page; empty if there is none.</param>

@@ -1,3 +1,7 @@
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
+
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Sends firing alerts to every configured Alertmanager, and sends the heartbeat.</summary>

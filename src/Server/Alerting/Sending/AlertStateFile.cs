@@ -1,3 +1,7 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Storage;
+
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Persists pending and firing alerts, so that a restart during an incident neither resolves alerts nor resets

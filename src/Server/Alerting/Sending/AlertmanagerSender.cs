@@ -1,3 +1,10 @@
+using Clustermgr.Client;
+using Clustermgr.Collection;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
+
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Sends alerts to one configured Alertmanager in the background, with at most one request in flight per IP

@@ -1,8 +1,6 @@
-namespace ClustermgrExporter.Alerting.Sending;
+using Clustermgr.Formatting;
 
-/// <summary>The alerts that fire at one instant, by <see cref="AlertMessage.Key"/>.</summary>
-/// <param name="Now">The instant in monotonic seconds.</param>
-internal sealed record FiringAlerts(IReadOnlyDictionary<string, AlertMessage> Alerts, double Now, DateTimeOffset Wall);
+namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Tracks the alerts delivered to one Alertmanager address, and decides what is due there: new alerts,
 /// periodic resends, and resolutions of alerts that stopped firing.</summary>

@@ -1,3 +1,7 @@
+using Clustermgr.Client;
+using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>A dead man's switch: sends a GET request every minute to a service that raises an alarm when the requests

@@ -2,8 +2,6 @@ using System.Collections.Frozen;
 
 namespace ClustermgrExporter.Alerting.Templates;
 
-internal sealed record QueryRow(IReadOnlyDictionary<string, string> Labels, double Value);
-
 /// <summary>Prometheus' template functions. Values are strings, numbers, booleans, query rows and lists of
 /// rows.</summary>
 internal static partial class TemplateFunctions
@@ -150,7 +148,7 @@ internal static partial class TemplateFunctions
     private static string Format(string format, object?[] values)
     {
         var next = 0;
-        return Verb.Replace(
+        return CliCommand.Replace(
             format,
             verb =>
             {
@@ -182,7 +180,7 @@ internal static partial class TemplateFunctions
         @"%(?<flags>[-+0 ]*)(?<width>[0-9]{0,3})(\.(?<digits>[0-9]{0,3}))?(?<letter>.?)",
         RegexOptions.Singleline
     )]
-    private static partial Regex Verb { get; }
+    private static partial Regex CliCommand { get; }
 
     private static int Parse(string digits) => int.Parse($"0{digits}", CultureInfo.InvariantCulture);
 

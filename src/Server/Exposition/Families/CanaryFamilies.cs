@@ -1,3 +1,8 @@
+using Clustermgr.Analysis;
+using Clustermgr.Client;
+using Clustermgr.Sources.Canary;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Configuration;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Documents;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
@@ -73,14 +80,14 @@ internal static class ConditionFamilies
                     )
                 )
                 {
-                    var verbs = analysis
+                    var subcommands = analysis
                         .FindIncident(condition)
                         ?.Remediation.Select(step =>
-                            CommandText.GetVerb(step, analysis.Services, condition.Subject.Idc)
+                            CommandText.GetArguments(step, analysis.Services, condition.Subject.Idc)
                         );
-                    if (verbs?.OfType<string>().FirstOrDefault() is { } verb)
+                    if (subcommands?.OfType<string>().FirstOrDefault() is { } subcommand)
                     {
-                        lines.Add(true, condition.Kind.Name, condition.Subject.Idc, verb);
+                        lines.Add(true, condition.Kind.Name, condition.Subject.Idc, subcommand);
                     }
                 }
             }

@@ -1,3 +1,8 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

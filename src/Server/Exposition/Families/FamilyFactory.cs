@@ -1,3 +1,7 @@
+using Clustermgr.Analysis;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
 namespace ClustermgrExporter.Exposition.Families;
 
 /// <summary>Builds the metric families of a cluster. <c>help</c> is the HELP line. <c>notes</c> goes into

@@ -1,3 +1,11 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Documents;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
@@ -50,7 +58,7 @@ internal static class PageFamilies
                                 ? Incident.Shorten($"This cannot be confirmed at the moment. {page.Advice}")
                                 : page.Advice,
                             page
-                                .Remediation.Select(step => CommandText.GetVerb(step, analysis.Services))
+                                .Remediation.Select(step => CommandText.GetArguments(step, analysis.Services))
                                 .OfType<string>()
                                 .FirstOrDefault("status"),
                         ]

@@ -1,3 +1,8 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Stat;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

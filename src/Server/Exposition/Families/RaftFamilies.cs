@@ -1,3 +1,5 @@
+using Clustermgr.Analysis;
+using Clustermgr.Client;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

@@ -1,3 +1,7 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Client;
+using Clustermgr.Sources;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

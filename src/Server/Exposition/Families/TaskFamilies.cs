@@ -1,3 +1,6 @@
+using Clustermgr.Analysis;
+using Clustermgr.Client;
+using Clustermgr.Sources.Switches;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

@@ -1,3 +1,5 @@
+using Clustermgr.Analysis;
+using Clustermgr.Sources.Stat;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

@@ -1,4 +1,9 @@
 using System.Collections.Frozen;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 
@@ -19,8 +24,8 @@ internal static class AlertChanges
         {
             var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
             var text = alert.FiresAt is null
-                ? PageMessages.AlertResolved(alert.Name, subject)
-                : PageMessages.AlertCleared(alert.Name, subject);
+                ? UiMessages.AlertResolved(alert.Name, subject)
+                : UiMessages.AlertCleared(alert.Name, subject);
             yield return new(ClusterChange.Alert, alert.Name, false, text) { Part = key.Key };
         }
     }
@@ -29,10 +34,10 @@ internal static class AlertChanges
         [
             .. after
                 .Open.ExceptBy(before.Open.Select(page => page.Key), page => page.Key)
-                .Select(page => Create(page, isBad: true, PageMessages.PageOpened(page.Title))),
+                .Select(page => Create(page, isBad: true, UiMessages.PageOpened(page.Title))),
             .. before
                 .Open.ExceptBy(after.Open.Select(page => page.Key), page => page.Key)
-                .Select(page => Create(page, isBad: false, PageMessages.PageResolved(page.Title))),
+                .Select(page => Create(page, isBad: false, UiMessages.PageResolved(page.Title))),
         ];
 
     private static ClusterChange Create(Page page, bool isBad, Message text) =>

@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Canary;
+
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>Tracks the availability of client writes or reads: one state per minute for six hours, and the last period
@@ -137,7 +142,3 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         }
     }
 }
-
-/// <param name="Minutes">One <see cref="ClientHealth"/> state character per minute, oldest first.</param>
-/// <param name="Failure">The ongoing period of client failures; null if there is none.</param>
-internal sealed record SavedHealth(string Minutes, TimeRange? Failure = null);

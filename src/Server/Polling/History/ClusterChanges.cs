@@ -1,21 +1,13 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+
 namespace ClustermgrExporter.Polling.History;
-
-/// <param name="Kind">leader, member, quorum, disk, switch, clients or finding.</param>
-/// <param name="Subject">The member, disk or switch; empty for the whole cluster.</param>
-/// <param name="Bad">True for a failure; false for a recovery or a neutral change.</param>
-/// <param name="Text">Describes the event. For a disk, the text follows the disk id.</param>
-internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Message Text)
-{
-    public const string Disk = "disk",
-        Clients = "clients",
-        Alert = "finding";
-
-    /// <summary>The text of the event, readable without the subject in front of it.</summary>
-    public string Sentence => Kind == Disk ? $"disk {Text}" : $"{Text}";
-
-    /// <summary>Which part of the subject changed, when several parts change independently.</summary>
-    public string Part { get; init; } = "";
-}
 
 /// <summary>Lists the changes between two analyses of a cluster. An ongoing failure is not a change.</summary>
 internal static class ClusterChanges
@@ -53,11 +45,11 @@ internal static class ClusterChanges
         var why = $"{LabelNames.ToLabel(now.Outcome.Value)}: {now.Detail}";
         var text = (now.Up, lasted) switch
         {
-            (true, null) => PageMessages.MemberUp(now.NodeId),
-            (true, _) => PageMessages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value)),
-            _ when old.ReportedOutcome is not (null or Outcome.Ok) => PageMessages.MemberStillDown(lasted, why),
-            (_, null) => PageMessages.MemberNeverUp(why),
-            _ => PageMessages.MemberWentDown(lasted, why),
+            (true, null) => UiMessages.MemberUp(now.NodeId),
+            (true, _) => UiMessages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value)),
+            _ when old.ReportedOutcome is not (null or Outcome.Ok) => UiMessages.MemberStillDown(lasted, why),
+            (_, null) => UiMessages.MemberNeverUp(why),
+            _ => UiMessages.MemberWentDown(lasted, why),
         };
         return new("member", now.Name, !now.Up, text);
     }
@@ -72,7 +64,7 @@ internal static class ClusterChanges
             return null;
         }
         var isUnknown = first.Kind == SchemaFindingKind.UnknownField;
-        var text = isUnknown ? PageMessages.UnknownField(first.Path) : PageMessages.MissingField(first.Path);
+        var text = isUnknown ? UiMessages.UnknownField(first.Path) : UiMessages.MissingField(first.Path);
         return new("member", now.Name, true, text) { Part = "schema" };
     }
 
@@ -85,18 +77,18 @@ internal static class ClusterChanges
         var was = old.LastNamedLeader is { } before and not 0 ? FormatName(old, before) : null;
         if (leader == 0)
         {
-            return new("leader", "", true, was is null ? PageMessages.NoLeader : PageMessages.LeaderLost(was));
+            return new("leader", "", true, was is null ? UiMessages.NoLeader : UiMessages.LeaderLost(was));
         }
         var (name, term) = (FormatName(now, leader), Leadership.HighestTerm(now));
-        var text = was is null ? PageMessages.LeaderIs(name, term) : PageMessages.LeaderChanged(was, name, term);
+        var text = was is null ? UiMessages.LeaderIs(name, term) : UiMessages.LeaderChanged(was, name, term);
         return new("leader", "", false, text);
     }
 
     private static ClusterChange? QuorumChange(bool? wasUp, bool? isUp) =>
         (wasUp, isUp) switch
         {
-            (not false, false) => new("quorum", "", true, PageMessages.QuorumReadsFail),
-            (false, true) => new("quorum", "", false, PageMessages.QuorumReadsWork),
+            (not false, false) => new("quorum", "", true, UiMessages.QuorumReadsFail),
+            (false, true) => new("quorum", "", false, UiMessages.QuorumReadsWork),
             _ => null,
         };
 
@@ -115,7 +107,7 @@ internal static class ClusterChanges
                 var previous = Message.ForState(other.State.Name);
                 var lasted = DurationText.FormatRough(record.Since - other.Since);
                 var isFinished = record.State is DiskState.Repaired or DiskState.Dropped;
-                state = PageMessages.StateWas(state, isFinished ? PageMessages.ForAtLeast(previous, lasted) : previous);
+                state = UiMessages.StateWas(state, isFinished ? UiMessages.ForAtLeast(previous, lasted) : previous);
             }
 
             yield return DiskEnters(record.Disk, state, record.State is DiskState.Broken or DiskState.Repairing);
@@ -147,10 +139,10 @@ internal static class ClusterChanges
     }
 
     private static ClusterChange DiskEnters(DiskReading disk, Message state, bool isBad) =>
-        new(ClusterChange.Disk, $"{disk.Id}", isBad, PageMessages.DiskIs(state, disk.Host, disk.Path, disk.Idc));
+        new(ClusterChange.Disk, $"{disk.Id}", isBad, UiMessages.DiskIs(state, disk.Host, disk.Path, disk.Idc));
 
     private static ClusterChange DiskLeaves(DiskReading disk, Message state) =>
-        new(ClusterChange.Disk, $"{disk.Id}", false, PageMessages.DiskIsNoLonger(state, disk.Host, disk.Path));
+        new(ClusterChange.Disk, $"{disk.Id}", false, UiMessages.DiskIsNoLonger(state, disk.Host, disk.Path));
 
     private static ClusterChange? SwitchChange(SwitchRecord old, SwitchRecord now)
     {
@@ -166,14 +158,9 @@ internal static class ClusterChanges
         {
             return null; // the initial state is not a change
         }
-        var text = PageMessages.SwitchIs(Message.ForState(LabelNames.ToLabel(state)), raw);
+        var text = UiMessages.SwitchIs(Message.ForState(LabelNames.ToLabel(state)), raw);
         var was = Message.ForState(LabelNames.ToLabel(TaskSwitches.GetState(now.Key, old.LastKnown)));
-        return new(
-            "switch",
-            now.Key,
-            state == SwitchState.Ineffective,
-            first ? text : PageMessages.StateWas(text, was)
-        );
+        return new("switch", now.Key, state == SwitchState.Ineffective, first ? text : UiMessages.StateWas(text, was));
     }
 
     private static Message FormatName(ClusterSnapshot snapshot, ulong node)
@@ -181,6 +168,6 @@ internal static class ClusterChanges
         var name =
             snapshot.Members.FirstOrDefault(member => member.NodeId == node)?.Name
             ?? snapshot.Members.FirstOrDefault(member => member.Reading?.Raft.Leader == node)?.Reading!.LeaderHost;
-        return string.IsNullOrEmpty(name) ? PageMessages.NodeId(node) : PageMessages.NamedNode(name, node);
+        return string.IsNullOrEmpty(name) ? UiMessages.NodeId(node) : UiMessages.NamedNode(name, node);
     }
 }

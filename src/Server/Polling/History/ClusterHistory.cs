@@ -1,3 +1,7 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>The recent events of one cluster, and one sample of its statistics per minute.</summary>

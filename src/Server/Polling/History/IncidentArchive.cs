@@ -1,9 +1,8 @@
 using System.Runtime.InteropServices;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Polling.History;
-
-/// <param name="Line">The original JSON line, kept so that fields from newer releases are preserved.</param>
-internal sealed record ArchivedIncident(IncidentRecord Record, byte[] Line);
 
 internal sealed class IncidentArchive(TimeProvider time)
 {

@@ -1,4 +1,5 @@
 using System.Numerics;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Polling.History;
 

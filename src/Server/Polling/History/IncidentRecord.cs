@@ -1,4 +1,7 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Polling.History;
 
@@ -44,41 +47,4 @@ internal sealed record IncidentRecord(
     }
 }
 
-internal sealed record FailedRequests(long Writes, long Reads);
-
-internal sealed record TimeRange(DateTimeOffset From, DateTimeOffset To);
-
 internal sealed record FiredAlert(string Name, DateTimeOffset At);
-
-internal sealed record TimelineEntry(DateTimeOffset At, string Text);
-
-/// <summary>The response of /api/v1/incidents, newest incident first.</summary>
-internal sealed record IncidentList(ImmutableArray<IncidentRecord> Incidents);
-
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true,
-    Converters = [typeof(TimeConverter), typeof(ImpactConverter)]
-)]
-[JsonSerializable(typeof(IncidentList))]
-[JsonSerializable(typeof(HistoryLine))]
-internal sealed partial class HistoryJson : JsonSerializerContext
-{
-    private sealed class ImpactConverter()
-        : JsonStringEnumConverter<Impact>(JsonNamingPolicy.SnakeCaseLower, allowIntegerValues: false);
-
-    private sealed class TimeConverter : JsonConverter<DateTimeOffset>
-    {
-        public override DateTimeOffset Read(
-            ref Utf8JsonReader reader,
-            Type typeToConvert,
-            JsonSerializerOptions options
-        ) => reader.GetDateTimeOffset();
-
-        public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
-            writer.WriteStringValue(JsonText.FormatTime(value));
-    }
-}

@@ -1,3 +1,14 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Access;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>Groups the faults of one cluster into recorded incidents. A new cause joins an open incident if that
@@ -66,11 +77,11 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             ImmutableArray<ClusterChange> changes = [];
             if (_writes.Observe(analysis.Clients.Writes, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Clients.Writes!, "writes", PageMessages.ClientWrites));
+                changes = changes.Add(Describe(analysis.Clients.Writes!, "writes", UiMessages.ClientWrites));
             }
             if (_reads.Observe(analysis.Clients.Reads, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Clients.Reads!, "reads", PageMessages.ClientReads));
+                changes = changes.Add(Describe(analysis.Clients.Reads!, "reads", UiMessages.ClientReads));
             }
             return changes;
         }
@@ -157,9 +168,9 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             answer.Answer != ClientCan.Yes,
             answer.Answer switch
             {
-                ClientCan.Yes => PageMessages.Resumed(requests),
-                ClientCan.Sometimes => PageMessages.SomeFail(requests, answer.Reason),
-                _ => PageMessages.AllFail(requests, answer.Reason),
+                ClientCan.Yes => UiMessages.Resumed(requests),
+                ClientCan.Sometimes => UiMessages.SomeFail(requests, answer.Reason),
+                _ => UiMessages.AllFail(requests, answer.Reason),
             }
         )
         {
@@ -218,12 +229,3 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
     }
 }
-
-/// <summary>The state of a cluster that survives a restart: client availability and open incidents.</summary>
-internal sealed record SavedCluster(
-    string Name,
-    DateTimeOffset ObservedAt,
-    SavedHealth Writes,
-    SavedHealth Reads,
-    ImmutableArray<IncidentRecord> Incidents
-);

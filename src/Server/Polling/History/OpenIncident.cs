@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>An incident that is still being recorded. Its lists are bounded, however long the fault flaps.</summary>

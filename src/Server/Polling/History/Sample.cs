@@ -1,3 +1,6 @@
+using Clustermgr.Analysis;
+using Clustermgr.Sources.Stat;
+
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>The statistics that the status page plots, at one point in time. Unknown values are null.</summary>

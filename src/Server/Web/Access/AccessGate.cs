@@ -1,4 +1,10 @@
 using System.Threading.RateLimiting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Web.Access;
 
@@ -61,7 +67,7 @@ internal sealed class AccessGate
     public async Task AnswerAsync(HttpContext context, RequestDelegate page)
     {
         var config = Config;
-        var open = _healthWithoutAuth && context.Request.Path.Value is PagePaths.Healthy or PagePaths.Ready;
+        var open = _healthWithoutAuth && context.Request.Path.Value is WebPaths.Healthy or WebPaths.Ready;
         // Open health checks bypass the rate limit, so that a request flood cannot get the process restarted.
         if (!open && !TryAcquire())
         {

@@ -1,16 +1,8 @@
 using System.Security.Cryptography;
 using System.Threading.RateLimiting;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Web.Access;
-
-internal enum LoginResult
-{
-    Accepted,
-    Refused,
-
-    /// <summary>Too many password checks are queued. The client may retry.</summary>
-    Busy,
-}
 
 /// <summary>Verifies passwords against bcrypt hashes, one at a time: a check takes 0.1 s of CPU, and a flood of wrong
 /// passwords must not starve the polls. Successful logins are cached by HMAC, so that scrapes skip bcrypt. Failed

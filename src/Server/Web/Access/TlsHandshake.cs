@@ -1,5 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
+using Clustermgr.Client;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Web.Access;
 

@@ -1,3 +1,10 @@
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Web.Reports;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace ClustermgrExporter.Web.Api;
@@ -5,7 +12,7 @@ namespace ClustermgrExporter.Web.Api;
 /// <summary>The JSON API that docs/openapi.yaml describes.</summary>
 internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPath, AlertingTelemetry alerting)
 {
-    private const string Version = PagePaths.Api + "v1/";
+    private const string Version = WebPaths.Api + "v1/";
 
     public const string Clusters = Version + "clusters",
         Events = Version + "events",
@@ -39,7 +46,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
 
     public Task ListAsync(HttpContext context)
     {
-        var pages = registry.Pages;
+        var pages = registry.Statuses;
         return ApiDocument.WriteAsync(
             context,
             new ClusterListDocument(
@@ -47,7 +54,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
                 BuildVersion.Current.Version,
                 telemetryPath,
                 registry.Interval.TotalSeconds,
-                [.. pages.Select(page => new ClusterListEntry(page, Runbooks))],
+                [.. pages.Select(status => new ClusterListEntry(status, Runbooks))],
                 context.Request.Query.ContainsKey(Report) ? CreateReports(pages) : null
             ),
             ApiJsonContext.Default.ClusterListDocument
@@ -61,37 +68,37 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         {
             return UnknownAsync(context, name);
         }
-        var page = poller.Publication.Page;
+        var status = poller.Publication.Status;
         return ApiDocument.WriteAsync(
             context,
-            new ClusterPageDocument(
-                JsonText.FormatTime(page.Snapshot.WallClockAt),
+            new ClusterResponseDocument(
+                JsonText.FormatTime(status.Snapshot.WallClockAt),
                 poller.Interval.TotalSeconds,
-                new ClusterWithHistory(page, poller.Publication.History, Runbooks),
+                new ClusterWithHistory(status, poller.Publication.History, Runbooks),
                 context.Request.Query.ContainsKey(Report)
-                    ? CreateReport(page, AlertListDocument.Create(alerting.Current))
+                    ? CreateReport(status, AlertListDocument.Create(alerting.Current))
                     : null,
-                context.Request.Query.ContainsKey(Disks) ? DiskHealthDocument.List(page.Analysis.Storage) : null
+                context.Request.Query.ContainsKey(Disks) ? DiskHealthDocument.List(status.Analysis.Storage) : null
             ),
-            ApiJsonContext.Default.ClusterPageDocument
+            ApiJsonContext.Default.ClusterResponseDocument
         );
     }
 
-    private IEnumerable<ClusterReportDocument> CreateReports(IEnumerable<ClusterPage> pages)
+    private IEnumerable<ClusterReportDocument> CreateReports(IEnumerable<ClusterStatus> pages)
     {
         var alerts = AlertListDocument.Create(alerting.Current);
-        return pages.Select(page => new ClusterReportDocument(
-            new(page, history: null, Runbooks),
-            CreateReport(page, alerts)
+        return pages.Select(status => new ClusterReportDocument(
+            new(status, history: null, Runbooks),
+            CreateReport(status, alerts)
         ));
     }
 
-    private static ReportDocument CreateReport(ClusterPage page, AlertListDocument alerts)
+    private static ReportDocument CreateReport(ClusterStatus status, AlertListDocument alerts)
     {
-        var verdict = page.Verdict;
+        var verdict = status.Verdict;
         return StatusDocument.Create(
-            page,
-            new(verdict.Text, StatusDocument.GetStyle(verdict.Kind, page.Pages > 0)),
+            status,
+            new(verdict.Text, StatusDocument.GetStyle(verdict.Kind, status.Pages > 0)),
             alerts,
             [],
             null,
@@ -130,7 +137,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         return ApiDocument.WriteAsync(
             context,
             new EventListDocument(
-                FormatNewestTime(registry.Pages),
+                FormatNewestTime(registry.Statuses),
                 [.. registry.Events(selected, after, limit).Select(entry => new EventDocument(entry))]
             ),
             ApiJsonContext.Default.EventListDocument
@@ -144,8 +151,8 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
             ? $"no parameter is called {Quoted.From(key)}{WordSuggestion.Hint(key, known)}"
             : null;
 
-    private static string? FormatNewestTime(ImmutableArray<ClusterPage> pages) =>
-        JsonText.FormatTime(pages.Max(page => (DateTimeOffset?)page.Snapshot.WallClockAt));
+    private static string? FormatNewestTime(ImmutableArray<ClusterStatus> pages) =>
+        JsonText.FormatTime(pages.Max(status => (DateTimeOffset?)status.Snapshot.WallClockAt));
 
     private Task UnknownAsync(HttpContext context, string name) =>
         ApiDocument.WriteErrorAsync(

@@ -1,3 +1,8 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Telemetry;
+
 namespace ClustermgrExporter.Web.Api;
 
 /// <summary>How this exporter is set up.</summary>

@@ -1,3 +1,8 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Web.Api;
 
 internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider time)

@@ -1,26 +1,32 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using ClustermgrExporter.Alerting;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class AlertItems
 {
     public static readonly Markup CopyButton = Markup.From(
-        $"""<button type="button" class="hint copy-command">{PageMessages.Copy}</button>"""
+        $"""<button type="button" class="hint copy-command">{UiMessages.Copy}</button>"""
     );
 
     public static Message GetSeverity(Alert alert) =>
         alert.SeverityLabel.Length > 0 && alert.SeverityLabel != LabelNames.ToLabel(alert.Severity)
             ? Message.Verbatim(alert.SeverityLabel)
-        : alert.Severity == Severity.Page ? PageMessages.Page
-        : PageMessages.Ticket;
+        : alert.Severity == Severity.Page ? UiMessages.Page
+        : UiMessages.Ticket;
 
     public static Markup RenderSince(Alert alert, Markup time) =>
-        HtmlText.Quiet(alert.FiresAt is null ? PageMessages.FiringFor(time) : PageMessages.PendingFor(time));
+        HtmlText.Quiet(alert.FiresAt is null ? UiMessages.FiringFor(time) : UiMessages.PendingFor(time));
 
     /// <summary>Offers the English alert text on translated pages, which show only a summary of the alert.</summary>
     public static Message RenderOriginal(string sentence) =>
-        PageMessages
+        UiMessages
             .Original(
                 Markup.From(
-                    $"""<details><summary>{PageMessages.OriginalText}</summary><p lang="en">{sentence}</p></details>"""
+                    $"""<details><summary>{UiMessages.OriginalText}</summary><p lang="en">{sentence}</p></details>"""
                 )
             )
             .WithEnglish("");
@@ -32,15 +38,15 @@ internal static class AlertItems
         var left = at - now;
         var time =
             left < TimeSpan.FromHours(2)
-                ? PageMessages.Minutes(Math.Round(left.TotalMinutes))
-                : PageMessages.Hours(Math.Round(left.TotalHours));
+                ? UiMessages.Minutes(Math.Round(left.TotalMinutes))
+                : UiMessages.Hours(Math.Round(left.TotalHours));
         var text =
             // The condition may predate the exporter's start, so Prometheus may fire the alert sooner.
             alert.MayBeOlder
-                ? PageMessages.BeganEarlier
-            : left < TimeSpan.FromMinutes(1) ? (isPage ? PageMessages.WillPageSoon : PageMessages.WillFireSoon)
-            : isPage ? PageMessages.WillPageIn(time)
-            : PageMessages.WillFireIn(time);
+                ? UiMessages.BeganEarlier
+            : left < TimeSpan.FromMinutes(1) ? (isPage ? UiMessages.WillPageSoon : UiMessages.WillFireSoon)
+            : isPage ? UiMessages.WillPageIn(time)
+            : UiMessages.WillFireIn(time);
         return HtmlText.Quiet(text);
     }
 

@@ -1,14 +1,17 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>Renders two timeline bars that show whether clients could write and read in the last six hours.</summary>
 internal static class ClientBars
 {
     public static Markup? Render(SavedCluster? cluster) =>
-        Row(PageMessages.RecentWrites, cluster?.Writes.Minutes ?? "") is { } writes
+        Row(UiMessages.RecentWrites, cluster?.Writes.Minutes ?? "") is { } writes
             ? Markup.From(
                 $"""
                 <dl class="clients panel" data-key="clients" aria-label="The last six hours">
-                {writes}{Row(PageMessages.RecentReads, cluster!.Reads.Minutes)}</dl>
+                {writes}{Row(UiMessages.RecentReads, cluster!.Reads.Minutes)}</dl>
                 """
             )
             : null;
@@ -28,8 +31,8 @@ internal static class ClientBars
         var failed = minutes.Count(minute => minute is ClientHealth.Fails or ClientHealth.FailsAtTimes);
         var words =
             failed == 0
-                ? PageMessages.NoFailureKnown
-                : PageMessages.FailedFor(DurationText.Format(TimeSpan.FromMinutes(failed)));
+                ? UiMessages.NoFailureKnown
+                : UiMessages.FailedFor(DurationText.Format(TimeSpan.FromMinutes(failed)));
         return parts.TrueForAll(part => part.Class == "track")
             ? null
             : Markup.From(

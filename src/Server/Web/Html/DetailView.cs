@@ -1,14 +1,20 @@
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class DetailView
 {
-    public static Message Title(ClusterPage page) => PageMessages.TabTitle(page.VerdictMessage, page.Snapshot.Cluster);
+    public static Message Title(ClusterStatus status) =>
+        UiMessages.TabTitle(status.VerdictMessage, status.Snapshot.Cluster);
 
     /// <param name="incidents">The cluster's recorded incidents, newest first.</param>
     /// <param name="alone">True if this is the only cluster, which hides the link to the cluster list.</param>
     /// <param name="host">The blobnode whose disks are listed; "" to list no disks.</param>
     public static Markup Render(
-        ClusterPage page,
+        ClusterStatus status,
         ClusterHistory history,
         ImmutableArray<IncidentRecord> incidents,
         bool alone,
@@ -17,7 +23,7 @@ internal static class DetailView
     ) =>
         new ClusterTemplate
         {
-            Status = page,
+            Status = status,
             History = history,
             Incidents = incidents,
             IsAlone = alone,
@@ -27,9 +33,11 @@ internal static class DetailView
 
     /// <summary>Renders the time of the data for browsers without JavaScript. Otherwise the header shows it.</summary>
     public static Markup RenderAge(ClusterSnapshot snapshot) =>
-        Markup.From($"""<p class="quiet plain">{PageMessages.AsOf(TimeText.At(snapshot.WallClockAt))}</p>""");
+        Markup.From($"""<p class="quiet plain">{UiMessages.AsOf(TimeText.At(snapshot.WallClockAt))}</p>""");
 
     /// <summary>Returns a value that status.js compares to announce status changes; "" before the first poll.</summary>
-    public static string GetVerdict(ClusterPage page) =>
-        page.Snapshot.PolledOnce ? $"{VerdictText.GetLevel(page)} {page.Pages} {page.Alerts.Length - page.Pages}" : "";
+    public static string GetVerdict(ClusterStatus status) =>
+        status.Snapshot.PolledOnce
+            ? $"{VerdictText.GetLevel(status)} {status.Pages} {status.Alerts.Length - status.Pages}"
+            : "";
 }

@@ -1,3 +1,12 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>Renders disk counts by IDC and state. States overlap, so each state has its own bar. Only usable and
@@ -20,7 +29,7 @@ internal static class DiskTables
     {
         var types = DiskFacts.NodeTypes(analysis.Storage.LeaderStat).ToList();
         return types.Count == 0
-            ? Markup.From($"""<p class="none">{PageMessages.NeedsLeader}</p>""")
+            ? Markup.From($"""<p class="none">{UiMessages.NeedsLeader}</p>""")
             : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis.Storage, node.Type, node.Space)));
     }
 
@@ -31,8 +40,8 @@ internal static class DiskTables
     public static Markup Health(DiskAnalysis analysis)
     {
         var (table, health) = (DiskReports.Unhealthy(analysis), analysis.Health);
-        var rows = table.Rows.IsEmpty ? null : Table.Render(PageMessages.UnhealthyDisks, table);
-        var counts = PageMessages.DisksMeasured(
+        var rows = table.Rows.IsEmpty ? null : Table.Render(UiMessages.UnhealthyDisks, table);
+        var counts = UiMessages.DisksMeasured(
             HtmlText.Count(health.Count(DiskHealth.Ok)),
             HtmlText.Count(health.Count(DiskHealth.Unmeasured))
         );
@@ -41,7 +50,7 @@ internal static class DiskTables
 
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table
-            ? Markup.From($"""<div data-key="progress">{Table.Render(PageMessages.DisksToRepairOrDrop, table)}</div>""")
+            ? Markup.From($"""<div data-key="progress">{Table.Render(UiMessages.DisksToRepairOrDrop, table)}</div>""")
             : null;
 
     public static Markup NotNormal(ClusterSnapshot snapshot)
@@ -49,19 +58,19 @@ internal static class DiskTables
         var disks = snapshot.Disks;
         if (snapshot.ToWallClock(disks.ReadAt) is not { } read)
         {
-            return HtmlText.Note(PageMessages.DiskStatesUnknown, "list");
+            return HtmlText.Note(UiMessages.DiskStatesUnknown, "list");
         }
         if (disks.Disks.IsEmpty)
         {
-            return HtmlText.Note(PageMessages.AllDisksNormal(TimeText.Ago(read)), "list");
+            return HtmlText.Note(UiMessages.AllDisksNormal(TimeText.Ago(read)), "list");
         }
         var caption = disks.Truncated
-            ? PageMessages.FirstDisks(HtmlText.Count(disks.Disks.Length))
-            : PageMessages.DisksThatAreNotNormal;
+            ? UiMessages.FirstDisks(HtmlText.Count(disks.Disks.Length))
+            : UiMessages.DisksThatAreNotNormal;
         return Table.WithNote(
             "list",
             Table.Render(caption, DiskReports.NotNormal(snapshot)),
-            PageMessages.Updated(TimeText.Ago(read))
+            UiMessages.Updated(TimeText.Ago(read))
         );
     }
 
@@ -69,7 +78,7 @@ internal static class DiskTables
     {
         if (space.Idcs.IsEmpty)
         {
-            return HtmlText.Note(PageMessages.NoDiskRegistered(type), type);
+            return HtmlText.Note(UiMessages.NoDiskRegistered(type), type);
         }
         Message?[] counts =
         [
@@ -78,7 +87,7 @@ internal static class DiskTables
         ];
         var known = counts.OfType<Message>().ToList();
         var title =
-            known.Count > 0 ? PageMessages.NodesByIdc(type, known.Aggregate(Messages.List)) : PageMessages.ByIdc(type);
+            known.Count > 0 ? UiMessages.NodesByIdc(type, known.Aggregate(Messages.List)) : UiMessages.ByIdc(type);
 
         IdcReserve? FindReserve(IdcReading idc) =>
             type == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null;
@@ -117,16 +126,16 @@ internal static class DiskTables
         var state = Message.ForState(usable is null ? "available" : "usable");
         List<Markup> parts =
         [
-            Markup.From($"{Key("data")}{PageMessages.InStateOf(count, state, HtmlText.Count(idc.Total))}"),
+            Markup.From($"{Key("data")}{UiMessages.InStateOf(count, state, HtmlText.Count(idc.Total))}"),
             .. from other in OtherStates.Prepend(new("expired", idc => idc.Expired, "warn"))
             where other.Count(idc) is null or > 0
-            let text = PageMessages.InState(HtmlText.Count(other.Count(idc)), Message.ForState(other.State))
+            let text = UiMessages.InState(HtmlText.Count(other.Count(idc)), Message.ForState(other.State))
             select Markup.From($"{Key(other.Class)}{text}"),
         ];
         if (reserve is { Usable: var free, Used: var used })
         {
             var chunks = long.CreateSaturating((Int128)free + used);
-            parts.Add(Markup.From($"{PageMessages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks))}"));
+            parts.Add(Markup.From($"{UiMessages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks))}"));
         }
         return Markup.Join(
             parts.Select((part, i) => Markup.From($"<span>{part}{(i < parts.Count - 1 ? ", " : "")}</span>"))

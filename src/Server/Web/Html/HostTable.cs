@@ -1,3 +1,11 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>Renders the blobnodes (unhealthy first, then by usage) and the disks of the selected blobnode.</summary>
@@ -11,10 +19,7 @@ internal static class HostTable
         var snapshot = analysis.Snapshot;
         if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
         {
-            return HtmlText.Note(
-                snapshot.HostChunks is null ? PageMessages.NotKnownYet : PageMessages.NoBlobnode,
-                "list"
-            );
+            return HtmlText.Note(snapshot.HostChunks is null ? UiMessages.NotKnownYet : UiMessages.NoBlobnode, "list");
         }
         var unhealthy = analysis
             .Services.Hosts.Unhealthy.Select(host => host.Url)
@@ -26,18 +31,18 @@ internal static class HostTable
             .ThenBy(host => host.Host, StringComparer.Ordinal);
         var caption =
             chunks.Hosts.Count > MaxHosts
-                ? PageMessages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
-                : PageMessages.HostsCaption;
-        var updated = PageMessages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
+                ? UiMessages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
+                : UiMessages.HostsCaption;
+        var updated = UiMessages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
         var disks = chunks.Hosts.TryGetValue(chosen, out var selected) ? Disks(analysis.Health, selected) : null;
         var table = new TableBuilder<HostSpace>(hosts.Take(MaxHosts))
-            .Add(PageMessages.Host, host => new(host.Host) { Html = Link(snapshot.Cluster, host.Host) })
+            .Add(UiMessages.Host, host => new(host.Host) { Html = Link(snapshot.Cluster, host.Host) })
             .Add("IDC", host => ReportCell.From(host.Idc))
-            .Add(PageMessages.State, host => State(analysis.Services.Hosts.Find(host.Host)?.Liveness))
-            .AddNumber(PageMessages.ChunksUsed, host => UsedShare(host.Used, host.Free))
-            .AddNumber(PageMessages.Used, host => ReportCell.Count<long>(host.Used))
-            .AddNumber(PageMessages.Free, host => ReportCell.Count<long>(host.Free))
-            .AddNumber(PageMessages.WritableDisks, host => ReportCell.Count<int>(host.Disks))
+            .Add(UiMessages.State, host => State(analysis.Services.Hosts.Find(host.Host)?.Liveness))
+            .AddNumber(UiMessages.ChunksUsed, host => UsedShare(host.Used, host.Free))
+            .AddNumber(UiMessages.Used, host => ReportCell.Count<long>(host.Used))
+            .AddNumber(UiMessages.Free, host => ReportCell.Count<long>(host.Free))
+            .AddNumber(UiMessages.WritableDisks, host => ReportCell.Count<int>(host.Disks))
             .Build("hosts");
         var list = Table.Render(caption, table);
         return Markup.From(
@@ -59,7 +64,7 @@ internal static class HostTable
         )
             is > 0
                 and var count
-            ? HtmlText.Note(PageMessages.HostsUnverified(count), "unverified")
+            ? HtmlText.Note(UiMessages.HostsUnverified(count), "unverified")
             : null;
 
     private static Markup Link(string cluster, string host)
@@ -71,15 +76,15 @@ internal static class HostTable
     private static Markup Disks(DiskHealths healths, HostSpace host)
     {
         var table = new TableBuilder<DiskChunks>(host.Listed.OrderByDescending(disk => disk.UsedShare))
-            .Add(PageMessages.Disk, disk => ReportCell.Id(disk.Id))
-            .Add(PageMessages.Path, disk => ReportCell.From(disk.Path))
-            .Add(PageMessages.Health, disk => DiskReports.Health(healths.Measure(host.Host, disk).Health))
-            .AddNumber(PageMessages.LatencyAndPeers, Latencies, isVolatile: true)
-            .AddNumber(PageMessages.ChunksUsed, disk => UsedShare(disk.Used, disk.Free))
-            .AddNumber(PageMessages.Used, disk => ReportCell.Count<long>(disk.Used))
-            .AddNumber(PageMessages.Free, disk => ReportCell.Count<long>(disk.Free))
+            .Add(UiMessages.Disk, disk => ReportCell.Id(disk.Id))
+            .Add(UiMessages.Path, disk => ReportCell.From(disk.Path))
+            .Add(UiMessages.Health, disk => DiskReports.Health(healths.Measure(host.Host, disk).Health))
+            .AddNumber(UiMessages.LatencyAndPeers, Latencies, isVolatile: true)
+            .AddNumber(UiMessages.ChunksUsed, disk => UsedShare(disk.Used, disk.Free))
+            .AddNumber(UiMessages.Used, disk => ReportCell.Count<long>(disk.Used))
+            .AddNumber(UiMessages.Free, disk => ReportCell.Count<long>(disk.Free))
             .Build("disks");
-        return Table.Render(PageMessages.DisksOf(host.Host), table);
+        return Table.Render(UiMessages.DisksOf(host.Host), table);
 
         ReportCell Latencies(DiskChunks disk) => ReportCell.From(healths.Measure(host.Host, disk).FormatLatencies());
     }

@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>Formats values as HTML. An unknown value is shown as a dash, never as 0 or blank.</summary>
@@ -5,7 +8,7 @@ internal static class HtmlText
 {
     public static readonly Markup Unknown = Markup.From(
         $"""
-        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{PageMessages.NotKnown}</span></span>
+        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{UiMessages.NotKnown}</span></span>
         """
     );
 
@@ -59,28 +62,4 @@ internal static class HtmlText
         Markup.From($"""<p class="none" data-key="{key}">{text}</p>""");
 
     public static Markup Quiet(Message text) => Markup.From($"""<span class="quiet">{text}</span>""");
-}
-
-/// <summary>Renders times in UTC, as in the logs. In the browser, times.js rewrites them and keeps ages
-/// current.</summary>
-internal static class TimeText
-{
-    /// <summary>Renders a time that the browser shows as an age, such as "4 s ago".</summary>
-    public static Markup Ago(DateTimeOffset time) => Element(time, "ago", Message.Verbatim(""));
-
-    public static Markup Ago(DateTimeOffset? time) => HtmlText.OrUnknown(time, Ago);
-
-    /// <summary>Renders the start of a state, which the browser shows as a duration, such as "for 4 s".</summary>
-    public static Markup For(DateTimeOffset time) => Element(time, "for", PageMessages.SinceTime);
-
-    /// <summary>Renders a time that the browser shows as a time of day, with the date unless it is today.</summary>
-    public static Markup At(DateTimeOffset time) => Element(time, "at", Message.Verbatim(""));
-
-    private static Markup Element(DateTimeOffset time, string form, Message before)
-    {
-        var utc = time.UtcDateTime;
-        var iso = JsonText.FormatTime(time);
-        var text = utc.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
-        return Markup.From($"""<time datetime="{iso}" data-told="{form}">{before}{text}</time>""");
-    }
 }

@@ -1,3 +1,10 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class IncidentView
@@ -9,26 +16,26 @@ internal static class IncidentView
     }
 
     /// <summary>Renders an incident without its alerts, for the runbook page.</summary>
-    public static Markup RenderAlone(ClusterPage page, Incident incident) =>
+    public static Markup RenderAlone(ClusterStatus status, Incident incident) =>
         new IncidentTemplate
         {
-            Status = page,
+            Status = status,
             Incident = incident,
             Alerts = [],
             IsFirst = false,
         };
 
     /// <summary>Renders the incident's open page, or when it will page. Delivery is not known here.</summary>
-    public static Markup? DescribePage(ClusterPage page, Incident incident, ImmutableArray<Alert> explained)
+    public static Markup? DescribePage(ClusterStatus status, Incident incident, ImmutableArray<Alert> explained)
     {
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
-        return page.Analysis.Paging.Open.FirstOrDefault(open => open.Cause == incident.Cause)
+        return status.Analysis.Paging.Open.FirstOrDefault(open => open.Cause == incident.Cause)
                 is { Key.Kind: var name, Since: var since }
-                ? Markup.From($" {PageMessages.Paged($"{name}", TimeText.At(page.Snapshot.ToWallClock(since)))}")
-            : pages.MinBy(page => page.FiresAt) is { FiresAt: { } fires } next
+                ? Markup.From($" {UiMessages.Paged($"{name}", TimeText.At(status.Snapshot.ToWallClock(since)))}")
+            : pages.MinBy(status => status.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
-            && !page.Analysis.Diagnosis.Holds(ConditionKind.ClientsCannotWrite)
-                ? Markup.From($" {AlertItems.RenderPending(next, fires, page.Snapshot.WallClockAt)}")
+            && !status.Analysis.Diagnosis.Holds(ConditionKind.ClientsCannotWrite)
+                ? Markup.From($" {AlertItems.RenderPending(next, fires, status.Snapshot.WallClockAt)}")
             : null;
     }
 }

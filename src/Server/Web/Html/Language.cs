@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal sealed class Language(string code, Func<string[]> readLines)

@@ -1,10 +1,13 @@
+using Clustermgr.Configuration;
+using ClustermgrExporter.Exposition;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class LinkList
 {
     /// <param name="peers">The status pages of exporters that poll other clusters.</param>
     /// <param name="cluster">The cluster that the links select; null for all clusters.</param>
-    public static Markup Render(PageLinks links, ImmutableArray<Uri> peers, string? cluster) =>
+    public static Markup Render(SiteLinks links, ImmutableArray<Uri> peers, string? cluster) =>
         Markup.Join([
             .. peers.Select(peer => Markup.From($"""<li><a href="{peer.AbsoluteUri}">{peer.Authority}</a></li> """)),
             Item("Grafana", links.Grafana, Dashboard(cluster)),

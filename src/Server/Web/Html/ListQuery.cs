@@ -1,3 +1,11 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>The filter, sort order and page of the cluster list. Invalid values are ignored, because people edit URLs
@@ -30,7 +38,7 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
 
     /// <summary>Filters and sorts the clusters, without paging. The sort is stable, and unknown values come
     /// last.</summary>
-    public ImmutableArray<ClusterPage> Apply(ImmutableArray<ClusterPage> clusters)
+    public ImmutableArray<ClusterStatus> Apply(ImmutableArray<ClusterStatus> clusters)
     {
         var words = SearchTerms;
         var found = clusters.Where(page =>

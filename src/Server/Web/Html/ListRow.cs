@@ -1,3 +1,16 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal readonly record struct SortValue(double Number, string Text)
@@ -7,119 +20,114 @@ internal readonly record struct SortValue(double Number, string Text)
     public static SortValue? From(string? text) => text is null ? null : new(0, text.ToLowerInvariant());
 }
 
-/// <param name="Key">The column's name in the ?sort= parameter.</param>
-/// <param name="Descending">The default direction, which puts the most relevant rows first.</param>
-/// <param name="GetValue">Returns a cluster's sort key, or null if the value is unknown.</param>
-internal sealed record ListColumn(
-    string Key,
-    ReportColumn Column,
-    bool Descending,
-    Func<ClusterPage, SortValue?> GetValue
-);
-
 internal static class ListRow
 {
     private const int MaxIncidents = 3;
 
     public static readonly ListColumn Verdict = new(
         "verdict",
-        ReportColumn.From(PageMessages.WhatIsWrong),
+        ReportColumn.From(UiMessages.WhatIsWrong),
         Descending: true,
-        page => SortValue.From(page.Urgency)
+        status => SortValue.From(status.Urgency)
     );
 
     public static readonly ImmutableArray<ListColumn> Columns =
     [
-        new("cluster", ReportColumn.From(PageMessages.Cluster), false, page => SortValue.From(page.Snapshot.Cluster)),
+        new("cluster", ReportColumn.From(UiMessages.Cluster), false, status => SortValue.From(status.Snapshot.Cluster)),
         Verdict,
         new(
             "writes",
-            ReportColumn.From(PageMessages.ClientsCanWrite),
+            ReportColumn.From(UiMessages.ClientsCanWrite),
             Descending: true,
-            page => SortValue.From((int?)page.Analysis.Clients.Writes?.Answer)
+            status => SortValue.From((int?)status.Analysis.Clients.Writes?.Answer)
         ),
         new(
             "leader",
-            ReportColumn.From(PageMessages.Leader),
+            ReportColumn.From(UiMessages.Leader),
             false,
-            page => SortValue.From(GetLeaderName(page.Analysis.Raft.DescribeLeader()))
+            status => SortValue.From(GetLeaderName(status.Analysis.Raft.DescribeLeader()))
         ),
         new(
             "members",
-            ReportColumn.From(PageMessages.MembersUp, isNumeric: true),
+            ReportColumn.From(UiMessages.MembersUp, isNumeric: true),
             Descending: false,
-            page =>
+            status =>
             {
-                var (up, members) = page.Analysis.Raft.CountMembers();
+                var (up, members) = status.Analysis.Raft.CountMembers();
                 return SortValue.From((double)up / members);
             }
         ),
         new(
             "margin",
-            ReportColumn.From(PageMessages.FaultTolerance, isNumeric: true),
+            ReportColumn.From(UiMessages.FaultTolerance, isNumeric: true),
             false,
-            page => SortValue.From(page.Analysis.Raft.QuorumMargin)
+            status => SortValue.From(status.Analysis.Raft.QuorumMargin)
         ),
         new(
             "broken",
-            ReportColumn.From(PageMessages.BrokenDisks, isNumeric: true),
+            ReportColumn.From(UiMessages.BrokenDisks, isNumeric: true),
             Descending: true,
-            page => SortValue.From(DiskFacts.CountOutOfService(page.Analysis.Storage))
+            status => SortValue.From(DiskFacts.CountOutOfService(status.Analysis.Storage))
         ),
         new(
             "space",
-            ReportColumn.From(PageMessages.WritableSpace),
+            ReportColumn.From(UiMessages.WritableSpace),
             Descending: false,
-            page => SortValue.From(WritableShare(page.Analysis))
+            status => SortValue.From(WritableShare(status.Analysis))
         ),
     ];
 
     private static readonly ImmutableArray<ReportColumn> TableColumns = [.. Columns.Select(column => column.Column)];
 
     /// <summary>Returns the searchable text that the cluster's row displays.</summary>
-    public static IEnumerable<string> GetVisibleText(ClusterPage page) =>
+    public static IEnumerable<string> GetVisibleText(ClusterStatus status) =>
         [
-            page.Snapshot.Cluster,
-            .. GetLabels(page.Snapshot),
-            page.VerdictText,
-            GetLeaderName(page.Analysis.Raft.DescribeLeader()) ?? "",
-            .. GetOtherIncidents(page).Select(incident => incident.Title),
+            status.Snapshot.Cluster,
+            .. GetLabels(status.Snapshot),
+            status.VerdictText,
+            GetLeaderName(status.Analysis.Raft.DescribeLeader()) ?? "",
+            .. GetOtherIncidents(status).Select(incident => incident.Title),
         ];
 
     /// <summary>Returns the searchable text that the cluster's row does not display: its members and alerts.</summary>
-    public static IEnumerable<string> GetHiddenText(ClusterPage page) =>
-        page.Snapshot.Members.Select(member => member.Name).Concat(Texts(page.Alerts)).Except(GetVisibleText(page));
+    public static IEnumerable<string> GetHiddenText(ClusterStatus status) =>
+        status
+            .Snapshot.Members.Select(member => member.Name)
+            .Concat(Texts(status.Alerts))
+            .Except(GetVisibleText(status));
 
-    public static Markup Render(ClusterPage page, ImmutableArray<string> words) =>
-        Table.Cells(TableColumns, Cells(page, words));
+    public static Markup Render(ClusterStatus status, ImmutableArray<string> words) =>
+        Table.Cells(TableColumns, Cells(status, words));
 
-    private static Markup?[] Cells(ClusterPage page, ImmutableArray<string> words)
+    private static Markup?[] Cells(ClusterStatus status, ImmutableArray<string> words)
     {
-        var analysis = page.Analysis;
-        var name = page.Snapshot.Cluster;
+        var analysis = status.Analysis;
+        var name = status.Snapshot.Cluster;
         var (up, members) = analysis.Raft.CountMembers();
 
         return
         [
-            Markup.From($"""<a href="?cluster={Uri.EscapeDataString(name)}">{name}</a>{RenderLabels(page.Snapshot)}"""),
+            Markup.From(
+                $"""<a href="?cluster={Uri.EscapeDataString(name)}">{name}</a>{RenderLabels(status.Snapshot)}"""
+            ),
             new ListStatusTemplate
             {
-                Status = page,
-                Others = GetOtherIncidents(page),
-                Match = DescribeMatch(page, words),
+                Status = status,
+                Others = GetOtherIncidents(status),
+                Match = DescribeMatch(status, words),
             },
             HtmlText.Highlight(
                 analysis.Clients.Writes?.Obstacle is not null,
                 HtmlText.OrUnknown(analysis.Clients.Writes?.Word)
             ),
             Leader(analysis.Raft.DescribeLeader()),
-            HtmlText.Highlight(up < members, Markup.FromText(PageMessages.PartOf(up, members))),
+            HtmlText.Highlight(up < members, Markup.FromText(UiMessages.PartOf(up, members))),
             HtmlText.OrUnknown(
                 analysis.Raft.QuorumMargin,
                 margin =>
                     HtmlText.Highlight(
-                        KeyFigures.IsMarginLow(margin, members),
-                        margin < 0 ? Markup.FromText(PageMessages.QuorumIsLost) : HtmlText.Count((int?)margin)
+                        SummaryTiles.IsMarginLow(margin, members),
+                        margin < 0 ? Markup.FromText(UiMessages.QuorumIsLost) : HtmlText.Count((int?)margin)
                     )
             ),
             HtmlText.OrUnknown(
@@ -139,17 +147,17 @@ internal static class ListRow
         snapshot.Settings.Labels.Remove("simulated").Select(label => $"{label.Key}: {label.Value}");
 
     /// <summary>Shows which hidden text matched, for search terms that are not visible in the row.</summary>
-    private static Message DescribeMatch(ClusterPage page, ImmutableArray<string> words)
+    private static Message DescribeMatch(ClusterStatus status, ImmutableArray<string> words)
     {
-        var seen = string.Join('\n', GetVisibleText(page)).ToLowerInvariant();
+        var seen = string.Join('\n', GetVisibleText(status)).ToLowerInvariant();
         var unseen = words.Where(word => !seen.Contains(word, StringComparison.Ordinal)).ToList();
-        var matches = GetHiddenText(page).Where(line => unseen.Exists(line.ToLowerInvariant().Contains)).ToList();
-        return matches.Count == 0 ? Message.Verbatim("") : PageMessages.Matches(string.Join(", ", matches));
+        var matches = GetHiddenText(status).Where(line => unseen.Exists(line.ToLowerInvariant().Contains)).ToList();
+        return matches.Count == 0 ? Message.Verbatim("") : UiMessages.Matches(string.Join(", ", matches));
     }
 
     /// <summary>Returns the incidents after the first, which the row already shows as its status.</summary>
-    private static ImmutableArray<Incident> GetOtherIncidents(ClusterPage page) =>
-        [.. page.Incidents.Skip(1).Take(MaxIncidents)];
+    private static ImmutableArray<Incident> GetOtherIncidents(ClusterStatus status) =>
+        [.. status.Incidents.Skip(1).Take(MaxIncidents)];
 
     private static IEnumerable<string> Texts(IEnumerable<Alert> alerts) =>
         alerts.SelectMany(alert => (string[])[alert.Name, alert.Subject]).Distinct();
@@ -167,10 +175,10 @@ internal static class ListRow
     {
         if (GetLeaderName(leader) is not { } name)
         {
-            return HtmlText.Highlight(PageMessages.NoneKnown);
+            return HtmlText.Highlight(UiMessages.NoneKnown);
         }
         return leader!.Answers == false
-            ? HtmlText.Highlight(PageMessages.DoesNotAnswer(HtmlText.Address(name)))
+            ? HtmlText.Highlight(UiMessages.DoesNotAnswer(HtmlText.Address(name)))
             : HtmlText.Address(name);
     }
 

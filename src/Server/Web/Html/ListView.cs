@@ -1,3 +1,13 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class ListView
@@ -5,27 +15,25 @@ internal static class ListView
     public static Message Describe(StatusLevel level) =>
         level switch
         {
-            StatusLevel.Page => PageMessages.Urgent,
-            StatusLevel.Ticket => PageMessages.ToLookAt,
-            StatusLevel.Unknown => PageMessages.NotKnown,
-            _ => PageMessages.Healthy,
+            StatusLevel.Page => UiMessages.Urgent,
+            StatusLevel.Ticket => UiMessages.ToLookAt,
+            StatusLevel.Unknown => UiMessages.NotKnown,
+            _ => UiMessages.Healthy,
         };
 
     /// <summary>Returns the page title, such as "2 of 40 clusters not healthy".</summary>
-    public static Message Title(ImmutableArray<ClusterPage> clusters)
+    public static Message Title(ImmutableArray<ClusterStatus> clusters)
     {
         if (clusters.IsEmpty)
         {
-            return PageMessages.NoCluster;
+            return UiMessages.NoCluster;
         }
         var unhealthy = clusters.Count(cluster => VerdictText.GetLevel(cluster) != StatusLevel.Good);
         var all = HtmlText.Counted(clusters.Length, "cluster");
-        return unhealthy == 0
-            ? PageMessages.AllHealthy(all)
-            : PageMessages.SomeNotHealthy(HtmlText.Count(unhealthy), all);
+        return unhealthy == 0 ? UiMessages.AllHealthy(all) : UiMessages.SomeNotHealthy(HtmlText.Count(unhealthy), all);
     }
 
-    public static Markup Render(ImmutableArray<ClusterPage> clusters, ListQuery query)
+    public static Markup Render(ImmutableArray<ClusterStatus> clusters, ListQuery query)
     {
         var found = query.Apply(clusters);
         var pages =
@@ -46,7 +54,7 @@ internal static class ListView
 
     private static Message FormatCount(int first, int last, int found, int all) =>
         last - first < found
-            ? PageMessages.Range(HtmlText.Count(first + 1), HtmlText.Count(last), HtmlText.Counted(found, "cluster"))
+            ? UiMessages.Range(HtmlText.Count(first + 1), HtmlText.Count(last), HtmlText.Counted(found, "cluster"))
         : found == all ? HtmlText.Counted(all, "cluster")
-        : PageMessages.PartOf(HtmlText.Count(found), HtmlText.Counted(all, "cluster"));
+        : UiMessages.PartOf(HtmlText.Count(found), HtmlText.Counted(all, "cluster"));
 }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
+using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Web.Html;
 

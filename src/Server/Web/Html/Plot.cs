@@ -1,7 +1,8 @@
-namespace ClustermgrExporter.Web.Html;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Polling.History;
 
-/// <param name="Value">Returns the value to plot for a sample, or null if it is unknown.</param>
-internal sealed record PlotLine(Message Name, string Class, Func<Sample, double?> Value);
+namespace ClustermgrExporter.Web.Html;
 
 /// <summary>A small SVG time series plot. An unknown value leaves a gap in the line.</summary>
 /// <param name="samples">The samples, oldest first. The last sample is from the latest poll.</param>
@@ -68,14 +69,14 @@ internal sealed class Plot(Message title, ImmutableArray<Sample> samples, params
     private static string Round(double place) => place.ToString("0.#", CultureInfo.InvariantCulture);
 
     private static Message FormatSpan(TimeSpan span) =>
-        span.TotalHours < 1 ? PageMessages.Minutes(span.Minutes)
-        : span.Minutes > 0 ? PageMessages.HoursAndMinutes(span.Hours, span.Minutes)
-        : PageMessages.Hours(span.Hours);
+        span.TotalHours < 1 ? UiMessages.Minutes(span.Minutes)
+        : span.Minutes > 0 ? UiMessages.HoursAndMinutes(span.Hours, span.Minutes)
+        : UiMessages.Hours(span.Hours);
 
     private IEnumerable<double> GetValues(PlotLine line) => samples.Select(line.Value).OfType<double>();
 
     private Message FormatLatest(PlotLine line) =>
-        line.Value(samples[^1]) is { } known ? Message.Verbatim(Format(known)) : PageMessages.NotKnown;
+        line.Value(samples[^1]) is { } known ? Message.Verbatim(Format(known)) : UiMessages.NotKnown;
 
     private string Describe(PlotLine line)
     {

@@ -1,13 +1,16 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
 {
-    private static readonly PlotRange Whole = new("6h", PageMessages.Hours(6), TimeSpan.FromHours(6));
+    private static readonly PlotRange Whole = new("6h", UiMessages.Hours(6), TimeSpan.FromHours(6));
 
     public static readonly ImmutableArray<PlotRange> All =
     [
-        new("10m", PageMessages.Minutes(10), TimeSpan.FromMinutes(10)),
-        new("1h", PageMessages.Hours(1), TimeSpan.FromHours(1)),
+        new("10m", UiMessages.Minutes(10), TimeSpan.FromMinutes(10)),
+        new("1h", UiMessages.Hours(1), TimeSpan.FromHours(1)),
         Whole,
     ];
 

@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class RaftPlots
@@ -7,7 +10,7 @@ internal static class RaftPlots
         // A double cannot hold every 64-bit term, so plot the offset from the smallest term and label the real term.
         var minTerm = samples.Min(sample => sample.Term) ?? 0;
         var term = new Plot(
-            PageMessages.Term,
+            UiMessages.Term,
             samples,
             new PlotLine(Message.Verbatim("term"), "data", sample => sample.Term - minTerm)
         )
@@ -16,7 +19,7 @@ internal static class RaftPlots
             Format = height => $"{minTerm + (ulong)height}",
         };
         var lag = new Plot(
-            PageMessages.LagPlot,
+            UiMessages.LagPlot,
             samples,
             new PlotLine(Message.Verbatim("lag"), "data", sample => sample.LagEntries)
         )

@@ -1,3 +1,11 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling.History;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class SpacePlots
@@ -9,22 +17,22 @@ internal static class SpacePlots
             .Where(node => node.Space.Total is not null && DiskTables.IsInUse(node))
             .ToList();
         return types.Count == 0
-            ? HtmlText.Note(PageMessages.NeedsLeader, "gauge")
+            ? HtmlText.Note(UiMessages.NeedsLeader, "gauge")
             : Markup.From(
                 $"{types.Select(node => Gauge(analysis, node.Type, node.Space, types.Count > 1))}{Explained}"
             );
     }
 
     private static readonly Markup Explained = Markup.From(
-        $"""<p class="quiet" data-key="explained"><small>{PageMessages.WritableExplained}</small></p>"""
+        $"""<p class="quiet" data-key="explained"><small>{UiMessages.WritableExplained}</small></p>"""
     );
 
     public static Markup Render(ImmutableArray<Sample> samples) =>
         new Plot(
-            PageMessages.SpacePlot,
+            UiMessages.SpacePlot,
             samples,
-            new PlotLine(PageMessages.TotalSpace, "calm", sample => sample.TotalBytes),
-            new PlotLine(PageMessages.WritableBytes, "data", sample => sample.WritableBytes)
+            new PlotLine(UiMessages.TotalSpace, "calm", sample => sample.TotalBytes),
+            new PlotLine(UiMessages.WritableBytes, "data", sample => sample.WritableBytes)
         )
         {
             FromZero = true,
@@ -39,9 +47,9 @@ internal static class SpacePlots
         var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis.Storage) : space.Total;
         (Message Name, long? Bytes, string Class, bool Always)[] rows =
         [
-            (PageMessages.UsedSpace, space.Used, "strong", true),
-            (PageMessages.FreeSpace, space.Free, "calm", true),
-            (PageMessages.WritableBytes, space.Writable, "data", true),
+            (UiMessages.UsedSpace, space.Used, "strong", true),
+            (UiMessages.FreeSpace, space.Free, "calm", true),
+            (UiMessages.WritableBytes, space.Writable, "data", true),
             (Message.ForState("read-only"), space.Readonly, "calm", false),
             (Message.ForState("reserved"), space.Reserved, "calm", false),
         ];
@@ -49,7 +57,7 @@ internal static class SpacePlots
         return new SpaceTemplate
         {
             NodeType = type,
-            Title = named ? PageMessages.TotalOf(type) : PageMessages.TotalSpace,
+            Title = named ? UiMessages.TotalOf(type) : UiMessages.TotalSpace,
             Total = total,
             Rows = rows.Where(row => row.Always || row.Bytes > 0)
                 .Select(row => (row.Name, row.Bytes, row.Class == "data" ? fillable ?? 0 : total, row.Class)),

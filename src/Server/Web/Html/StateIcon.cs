@@ -1,3 +1,6 @@
+using Clustermgr.Analysis.Paging;
+using ClustermgrExporter.Alerting;
+
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>Status icons. They differ in shape as well as in colour, and always accompany a text.</summary>
@@ -40,39 +43,4 @@ internal static class StateIcon
         Markup.FromHtml(
             $"""<svg class="mark {name}" viewBox="0 0 16 16" aria-hidden="true" focusable="false">{shapes}</svg>"""
         );
-}
-
-/// <summary>The status levels of a cluster, worst first.</summary>
-internal enum StatusLevel
-{
-    Page,
-    Ticket,
-    Unknown,
-    Good,
-}
-
-internal static class VerdictText
-{
-    /// <summary>A cluster is critical while it pages, or its clients are at risk.</summary>
-    public static StatusLevel GetLevel(ClusterPage page) =>
-        page.IsOver ? StatusLevel.Good
-        : page.FiringPages > 0 ? StatusLevel.Page
-        : page.Incidents is [var worst, ..] ? (worst.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket)
-        : page.Verdict.Kind switch
-        {
-            VerdictKind.Healthy => StatusLevel.Good,
-            VerdictKind.Unknown => StatusLevel.Unknown,
-            _ => StatusLevel.Ticket,
-        };
-
-    public static string GetCssClass(StatusLevel level) => level.ToString().ToLowerInvariant();
-
-    public static Markup Render(ClusterPage page)
-    {
-        var level = GetLevel(page);
-        var words = page.Incidents is [var worst, ..] ? worst.Headline : page.VerdictMessage;
-        return Markup.From(
-            $"""<span class="verdict {GetCssClass(level)}">{StateIcon.GetIcon(level)}<span>{words}</span></span>"""
-        );
-    }
 }

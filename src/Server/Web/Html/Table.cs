@@ -1,3 +1,6 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>Renders tables that become cards on narrow screens. The CSS for cards removes the table semantics for

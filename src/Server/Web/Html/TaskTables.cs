@@ -1,3 +1,11 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class TaskTables
@@ -14,11 +22,11 @@ internal static class TaskTables
         var rest =
             unknown.Count == 0
                 ? null
-                : Markup.From($"""<p class="none" data-key="unknown">{PageMessages.SwitchesUnknown} {keys}.</p>""");
+                : Markup.From($"""<p class="none" data-key="unknown">{UiMessages.SwitchesUnknown} {keys}.</p>""");
         var known = TaskReports.Switches(snapshot, switches.Except(unknown));
         return known.Rows.IsEmpty
-            ? rest ?? Markup.From($"""<p class="none">{PageMessages.SwitchesNotRead}</p>""")
-            : Markup.Join([Table.Render(PageMessages.SwitchesCaption, known), rest]);
+            ? rest ?? Markup.From($"""<p class="none">{UiMessages.SwitchesNotRead}</p>""")
+            : Markup.Join([Table.Render(UiMessages.SwitchesCaption, known), rest]);
     }
 
     public static Markup Services(HostAnalysis analysis)
@@ -26,13 +34,13 @@ internal static class TaskTables
         var (snapshot, services) = (analysis.Snapshot, TaskReports.Services(analysis));
         return services.Rows.IsEmpty
             ? HtmlText.Note(DescribeMissingServices(snapshot), "services")
-            : Markup.Join([Table.Render(PageMessages.ServicesCaption, services), Scheduler(snapshot)]);
+            : Markup.Join([Table.Render(UiMessages.ServicesCaption, services), Scheduler(snapshot)]);
     }
 
     private static Message DescribeMissingServices(ClusterSnapshot snapshot) =>
-        snapshot.ToWallClock(snapshot.Services.ListedAt) is not { } read ? PageMessages.ServicesNotRead
-        : snapshot.Services.IsNoneRegistered ? PageMessages.NoService(TimeText.Ago(read))
-        : PageMessages.ServicesStale(TimeText.Ago(read));
+        snapshot.ToWallClock(snapshot.Services.ListedAt) is not { } read ? UiMessages.ServicesNotRead
+        : snapshot.Services.IsNoneRegistered ? UiMessages.NoService(TimeText.Ago(read))
+        : UiMessages.ServicesStale(TimeText.Ago(read));
 
     private static Markup? Scheduler(ClusterSnapshot snapshot)
     {
@@ -49,16 +57,16 @@ internal static class TaskTables
     {
         if (volumes is null)
         {
-            return HtmlText.Note(PageMessages.VolumesNeedLeader, "volumes");
+            return HtmlText.Note(UiMessages.VolumesNeedLeader, "volumes");
         }
         (Message Name, long? Count)[] counts =
         [
-            (PageMessages.VolumesRegistered, volumes.Total),
-            (PageMessages.VolumesAllocatable, volumes.Allocatable),
-            (PageMessages.VolumesIdle, volumes.Idle),
-            (PageMessages.VolumesActive, volumes.Active),
-            (PageMessages.VolumesLocked, volumes.Locked),
-            (PageMessages.VolumesUnlocking, volumes.Unlocking),
+            (UiMessages.VolumesRegistered, volumes.Total),
+            (UiMessages.VolumesAllocatable, volumes.Allocatable),
+            (UiMessages.VolumesIdle, volumes.Idle),
+            (UiMessages.VolumesActive, volumes.Active),
+            (UiMessages.VolumesLocked, volumes.Locked),
+            (UiMessages.VolumesUnlocking, volumes.Unlocking),
         ];
         return new VolumesTemplate { Counts = counts };
     }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Clustermgr.Formatting;
 using RazorSlices;
 
 namespace ClustermgrExporter.Web.Html;

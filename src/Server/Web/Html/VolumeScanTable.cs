@@ -1,3 +1,7 @@
+using Clustermgr.Sources;
+using Clustermgr.Sources.Volumes;
+using ClustermgrExporter.Web.Reports;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class VolumeScanTable
@@ -12,13 +16,13 @@ internal static class VolumeScanTable
         var all = HtmlText.Counted(scan.Volumes, "volume");
         if (scan.Degraded == 0)
         {
-            return HtmlText.Note(PageMessages.VolumesWhole(all, at), "scan");
+            return HtmlText.Note(UiMessages.VolumesWhole(all, at), "scan");
         }
         var worst = string.Join(", ", scan.Worst.Take(5).Select(volume => volume.Id));
         return Table.WithNote(
             "scan",
-            Table.Render(PageMessages.ScanCaption, DiskReports.Volumes(scan)),
-            PageMessages.VolumesDegraded(HtmlText.Count(scan.Degraded), all, at, worst)
+            Table.Render(UiMessages.ScanCaption, DiskReports.Volumes(scan)),
+            UiMessages.VolumesDegraded(HtmlText.Count(scan.Degraded), all, at, worst)
         );
     }
 }

@@ -1,3 +1,8 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class AlertGrid

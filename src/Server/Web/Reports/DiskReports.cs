@@ -1,16 +1,28 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Volumes;
+using ClustermgrExporter.Web.Html;
+
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class DiskReports
 {
     public static ReportTable NotNormal(ClusterSnapshot snapshot) =>
         new TableBuilder<DiskRecord>(snapshot.Disks.Disks)
-            .Add(PageMessages.Disk, record => ReportCell.Id(record.Disk.Id))
-            .Add(PageMessages.State, record => State(snapshot.Disks.Describe(record), record.State == DiskState.Broken))
-            .AddAge(PageMessages.Since, record => snapshot.ToWallClock(record.Since), isNumeric: false)
-            .Add(PageMessages.Host, record => ReportCell.FromAddress(record.Disk.Host))
-            .Add(PageMessages.Path, record => ReportCell.From(record.Disk.Path))
+            .Add(UiMessages.Disk, record => ReportCell.Id(record.Disk.Id))
+            .Add(UiMessages.State, record => State(snapshot.Disks.Describe(record), record.State == DiskState.Broken))
+            .AddAge(UiMessages.Since, record => snapshot.ToWallClock(record.Since), isNumeric: false)
+            .Add(UiMessages.Host, record => ReportCell.FromAddress(record.Disk.Host))
+            .Add(UiMessages.Path, record => ReportCell.From(record.Disk.Path))
             .Add("IDC", record => ReportCell.From(record.Disk.Idc), dropOrder: 1)
-            .Add(PageMessages.Rack, record => ReportCell.From(record.Disk.Rack), dropOrder: 2)
+            .Add(UiMessages.Rack, record => ReportCell.From(record.Disk.Rack), dropOrder: 2)
             .Build("disks that are not normal", key: record => $"{record.Disk.Id} {record.State.Name}");
 
     private static ReportCell State(Message state, bool isBroken) =>
@@ -20,10 +32,10 @@ internal static class DiskReports
 
     public static ReportTable Unhealthy(DiskAnalysis analysis) =>
         new TableBuilder<UnhealthyDisk>(analysis.Health.Unhealthy.Take(Thresholds.MaxDiskRows))
-            .Add(PageMessages.Disk, unhealthy => ReportCell.Id(unhealthy.Disk.Id))
-            .Add(PageMessages.Health, unhealthy => Health(unhealthy.Health))
-            .Add(PageMessages.Host, unhealthy => ReportCell.FromAddress(unhealthy.Disk.Host))
-            .Add(PageMessages.Path, unhealthy => ReportCell.From(unhealthy.Disk.Path))
+            .Add(UiMessages.Disk, unhealthy => ReportCell.Id(unhealthy.Disk.Id))
+            .Add(UiMessages.Health, unhealthy => Health(unhealthy.Health))
+            .Add(UiMessages.Host, unhealthy => ReportCell.FromAddress(unhealthy.Disk.Host))
+            .Add(UiMessages.Path, unhealthy => ReportCell.From(unhealthy.Disk.Path))
             .Add("IDC", unhealthy => ReportCell.From(unhealthy.Disk.Idc), dropOrder: 1)
             .Build("unhealthy disks");
 
@@ -32,12 +44,12 @@ internal static class DiskReports
 
     public static ReportTable Progress(ClusterAnalysis analysis) =>
         new TableBuilder<DiskProgress>(ProgressFacts.GetDisksInProgress(analysis.Storage))
-            .Add(PageMessages.Disk, disk => ReportCell.Id(disk.Disk))
-            .Add(PageMessages.Task, disk => ReportCell.State(disk.Task == TaskReading.DiskDrop ? "drop" : "repair"))
-            .Add(PageMessages.UnitsMoved, disk => UnitsMoved(disk, ProgressFacts.IsStalled(analysis.Storage, disk)))
-            .AddNumber(PageMessages.PerMinute, disk => Rate(analysis, disk), dropOrder: 1, isVolatile: true)
-            .Add(PageMessages.Outlook, disk => Outlook(analysis, disk))
-            .AddAge(PageMessages.LastChange, disk => analysis.Snapshot.ToWallClock(disk.AdvancedAt))
+            .Add(UiMessages.Disk, disk => ReportCell.Id(disk.Disk))
+            .Add(UiMessages.Task, disk => ReportCell.State(disk.Task == TaskReading.DiskDrop ? "drop" : "repair"))
+            .Add(UiMessages.UnitsMoved, disk => UnitsMoved(disk, ProgressFacts.IsStalled(analysis.Storage, disk)))
+            .AddNumber(UiMessages.PerMinute, disk => Rate(analysis, disk), dropOrder: 1, isVolatile: true)
+            .Add(UiMessages.Outlook, disk => Outlook(analysis, disk))
+            .AddAge(UiMessages.LastChange, disk => analysis.Snapshot.ToWallClock(disk.AdvancedAt))
             .Build("repairs and drops", key: disk => $"{disk.Disk} {disk.Task}");
 
     private static ReportCell UnitsMoved(DiskProgress disk, bool isStalled)
@@ -48,7 +60,7 @@ internal static class DiskReports
         var moved =
             disk.Done == 0
                 ? Messages.Left(HtmlText.Count(disk.Total))
-                : PageMessages.PartOf(HtmlText.Count(disk.Done), HtmlText.Count(disk.Total));
+                : UiMessages.PartOf(HtmlText.Count(disk.Done), HtmlText.Count(disk.Total));
         return new($"{moved}") { Html = Markup.From($"""{bar}<span class="legend">{moved}</span>""") };
     }
 
@@ -65,11 +77,11 @@ internal static class DiskReports
 
     public static ReportTable Volumes(VolumeScan? scan) =>
         new TableBuilder<KeyValuePair<VolumeDamage, long>>(scan?.OrderedCounts ?? [])
-            .Add(PageMessages.CodeMode, count => count.Key.ModeName)
-            .AddNumber(PageMessages.UnitsMissing, count => ReportCell.Count<int>(count.Key.Missing))
-            .AddNumber(PageMessages.Volumes, count => ReportCell.Count<long>(count.Value))
-            .AddNumber(PageMessages.CanLoseData, count => Left(count.Key.DataLeft, "may be lost"))
-            .AddNumber(PageMessages.CanLoseWrites, count => Left(count.Key.WritesLeft, "stopped"))
+            .Add(UiMessages.CodeMode, count => count.Key.ModeName)
+            .AddNumber(UiMessages.UnitsMissing, count => ReportCell.Count<int>(count.Key.Missing))
+            .AddNumber(UiMessages.Volumes, count => ReportCell.Count<long>(count.Value))
+            .AddNumber(UiMessages.CanLoseData, count => Left(count.Key.DataLeft, "may be lost"))
+            .AddNumber(UiMessages.CanLoseWrites, count => Left(count.Key.WritesLeft, "stopped"))
             .Build(
                 "scanned volumes",
                 key: count => $"{count.Key.CodeMode} {count.Key.Missing} {count.Key.Lost} {count.Key.Unwritable}"

@@ -1,32 +1,43 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Web.Html;
+
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class MemberReports
 {
     public static ReportTable Members(ClusterAnalysis analysis) =>
         new TableBuilder<MemberRecord>(analysis.Snapshot.Members)
-            .Add(PageMessages.Member, member => Name(analysis, member))
-            .Add(PageMessages.Role, member => member.Reading is { } stat ? Role(stat) : ReportCell.Unknown)
-            .AddNumber(PageMessages.Node, member => ReportCell.Id(member.NodeId), dropOrder: 2)
-            .AddNumber(PageMessages.Follows, member => Follows(member.Reading?.Raft.Leader), dropOrder: 3)
-            .AddNumber(PageMessages.Term, member => ReportCell.Id(member.Reading?.Raft.Term), dropOrder: 4)
-            .AddNumber(PageMessages.Commit, Commit, dropOrder: 6, isVolatile: true)
-            .AddNumber(PageMessages.Applied, member => Applied(member.Reading?.Raft), dropOrder: 5, isVolatile: true)
-            .AddNumber(PageMessages.Lag, member => Lag(analysis, member), dropOrder: 1, isVolatile: true)
-            .AddAge(PageMessages.LastAnswer, member => analysis.Snapshot.ToWallClock(member.LastAnswer))
-            .Add(PageMessages.LastPoll, member => Outcome(analysis.Snapshot, member))
-            .Add(PageMessages.SafeToRestart, member => SafeToRestart(analysis, member))
+            .Add(UiMessages.Member, member => Name(analysis, member))
+            .Add(UiMessages.Role, member => member.Reading is { } stat ? Role(stat) : ReportCell.Unknown)
+            .AddNumber(UiMessages.Node, member => ReportCell.Id(member.NodeId), dropOrder: 2)
+            .AddNumber(UiMessages.Follows, member => Follows(member.Reading?.Raft.Leader), dropOrder: 3)
+            .AddNumber(UiMessages.Term, member => ReportCell.Id(member.Reading?.Raft.Term), dropOrder: 4)
+            .AddNumber(UiMessages.Commit, Commit, dropOrder: 6, isVolatile: true)
+            .AddNumber(UiMessages.Applied, member => Applied(member.Reading?.Raft), dropOrder: 5, isVolatile: true)
+            .AddNumber(UiMessages.Lag, member => Lag(analysis, member), dropOrder: 1, isVolatile: true)
+            .AddAge(UiMessages.LastAnswer, member => analysis.Snapshot.ToWallClock(member.LastAnswer))
+            .Add(UiMessages.LastPoll, member => Outcome(analysis.Snapshot, member))
+            .Add(UiMessages.SafeToRestart, member => SafeToRestart(analysis, member))
             .Build("members", cssClass: member => GetLevel(analysis, member) == StatusLevel.Page ? "down" : "");
 
     /// <summary>Builds the table of the leader's raft peers. It is empty if no leader responded.</summary>
     public static ReportTable Peers(ClusterAnalysis analysis) =>
         new TableBuilder<PeerView>(analysis.Raft.Peers)
-            .Add(PageMessages.RaftAddress, peer => ReportCell.From(peer.Row.Host))
-            .AddNumber(PageMessages.Node, peer => ReportCell.Id(peer.Row.Id))
-            .Add(PageMessages.Role, Role, dropOrder: 1)
-            .Add(PageMessages.State, peer => ReportCell.From(Progress(peer.Row).Aggregate(Messages.List)))
-            .AddNumber(PageMessages.Match, peer => ReportCell.Id(peer.Row.Match), dropOrder: 2, isVolatile: true)
-            .AddNumber(PageMessages.Lag, peer => ReportCell.Count(peer.LagEntries))
-            .Add(PageMessages.Active, peer => ReportCell.YesNo(peer.Active))
+            .Add(UiMessages.RaftAddress, peer => ReportCell.From(peer.Row.Host))
+            .AddNumber(UiMessages.Node, peer => ReportCell.Id(peer.Row.Id))
+            .Add(UiMessages.Role, Role, dropOrder: 1)
+            .Add(UiMessages.State, peer => ReportCell.From(Progress(peer.Row).Aggregate(Messages.List)))
+            .AddNumber(UiMessages.Match, peer => ReportCell.Id(peer.Row.Match), dropOrder: 2, isVolatile: true)
+            .AddNumber(UiMessages.Lag, peer => ReportCell.Count(peer.LagEntries))
+            .Add(UiMessages.Active, peer => ReportCell.YesNo(peer.Active))
             .Build("peers", key: peer => $"{peer.Row.Id}");
 
     private static Incident? FindIncident(ClusterAnalysis analysis, MemberRecord member) =>
@@ -59,8 +70,8 @@ internal static class MemberReports
     {
         var safe = analysis.Raft.SafeToRestart[analysis.Snapshot.Members.IndexOf(member)];
         var isRemoved = analysis.Raft.GetHealth(member).Raft == RaftStanding.Removed;
-        return isRemoved ? ReportCell.From(PageMessages.RemovedStopIt, isOdd: true)
-            : safe == false && member.NeedsStart ? ReportCell.From(PageMessages.StartIt)
+        return isRemoved ? ReportCell.From(UiMessages.RemovedStopIt, isOdd: true)
+            : safe == false && member.NeedsStart ? ReportCell.From(UiMessages.StartIt)
             : ReportCell.YesNo(safe);
     }
 
@@ -92,7 +103,7 @@ internal static class MemberReports
         {
             Html =
                 raft is { Commit: { } commit, Applied: { } applied } && commit > applied
-                    ? Markup.From($"{applied} <small>({PageMessages.Behind(HtmlText.Count(commit - applied))})</small>")
+                    ? Markup.From($"{applied} <small>({UiMessages.Behind(HtmlText.Count(commit - applied))})</small>")
                     : null,
         };
 
@@ -117,6 +128,6 @@ internal static class MemberReports
         {
             Message.ForState(LabelNames.ToLabel(peer.State)),
             peer.Paused == true ? Message.ForState("paused") : null,
-            peer.PendingSnapshot is { } snapshot and not 0 ? PageMessages.SnapshotPending(snapshot) : null,
+            peer.PendingSnapshot is { } snapshot and not 0 ? UiMessages.SnapshotPending(snapshot) : null,
         }.OfType<Message>();
 }

@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Disks;
+
 namespace ClustermgrExporter.Web.Reports;
 
 internal sealed record ReportDocument(

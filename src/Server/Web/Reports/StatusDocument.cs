@@ -1,3 +1,14 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Switches;
+using Clustermgr.Sources.Volumes;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>Builds the report of the <c>status</c> command for one cluster: verdict, alerts, summary and
@@ -15,7 +26,7 @@ internal static class StatusDocument
     /// <param name="impact">The effect of a simulated removal of disks or hosts; null without a simulation.</param>
     /// <param name="showsSince">Whether the start times of the alerts are known and should be shown.</param>
     public static ReportDocument Create(
-        ClusterPage page,
+        ClusterStatus status,
         ReportCell verdict,
         AlertListDocument? alerts,
         ImmutableArray<string> notes,
@@ -23,12 +34,12 @@ internal static class StatusDocument
         bool showsSince
     )
     {
-        var analysis = page.Analysis;
+        var analysis = status.Analysis;
         var snapshot = analysis.Snapshot;
         var leader = analysis.Storage.LeaderStat;
         // List each alert once: firing alerts with their text, and pending alerts with the time until they fire.
         var grid = (alerts?.Of(snapshot.Cluster) ?? [])
-            .Where(listed => listed.FiresAt is not null || !page.Alerts.Any(listed.Is))
+            .Where(listed => listed.FiresAt is not null || !status.Alerts.Any(listed.Is))
             .ToList();
         return new ReportDocument(
             snapshot.Cluster,
@@ -36,7 +47,7 @@ internal static class StatusDocument
             verdict,
             [
                 Now(analysis),
-                Findings(page, alert => !grid.Exists(listed => listed.Is(alert)), showsSince),
+                Findings(status, alert => !grid.Exists(listed => listed.Is(alert)), showsSince),
                 AlertGrid.Create(grid, alerts?.At),
                 StorageGrids.CreateImpactGrid(impact),
                 StorageGrids.Worst(impact),
@@ -117,25 +128,30 @@ internal static class StatusDocument
         );
     }
 
-    private static ReportTable Findings(ClusterPage page, Func<Alert, bool> isShown, bool showsSince)
+    private static ReportTable Findings(ClusterStatus status, Func<Alert, bool> isShown, bool showsSince)
     {
-        ImmutableArray<Alert> distant = page.DistantTickets.Where(isShown).ToList() is { Count: > 1 } tickets
+        ImmutableArray<Alert> distant = status.DistantTickets.Where(isShown).ToList() is { Count: > 1 } tickets
             ? [.. tickets]
             : [];
-        var rows = page.Alerts.Where(isShown).Except(distant).SelectMany(alert => ListRows(alert, page, showsSince));
+        var rows = status
+            .Alerts.Where(isShown)
+            .Except(distant)
+            .SelectMany(alert => ListRows(alert, status, showsSince));
         return new(
             "findings",
             ReportTable.CreateColumns(NoHeading, NoHeading, NoHeading),
-            distant.IsEmpty ? [.. rows] : [.. rows, new("distant", ["pending", "", $"{page.DescribeDistant(distant)}"])]
+            distant.IsEmpty
+                ? [.. rows]
+                : [.. rows, new("distant", ["pending", "", $"{status.DescribeDistant(distant)}"])]
         )
         {
             ShowsRemovedRows = true,
         };
     }
 
-    private static IEnumerable<ReportRow> ListRows(Alert alert, ClusterPage page, bool showsSince)
+    private static IEnumerable<ReportRow> ListRows(Alert alert, ClusterStatus status, bool showsSince)
     {
-        var detail = page.GetDetail(alert);
+        var detail = status.GetDetail(alert);
         var key = $"{alert.Name} {alert.Severity} {alert.Key}";
         yield return new(
             key,
@@ -152,9 +168,9 @@ internal static class StatusDocument
                     : detail,
             ]
         );
-        if (CommandText.HasOwnFix(alert, page))
+        if (CommandText.HasOwnFix(alert, status))
         {
-            yield return new($"{key} next", ["", "", CommandText.GetNextStep(alert, page.Snapshot)]);
+            yield return new($"{key} next", ["", "", CommandText.GetNextStep(alert, status.Snapshot)]);
         }
     }
 }

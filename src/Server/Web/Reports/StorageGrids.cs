@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Analysis.Volumes;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Stat;
+using Clustermgr.Sources.Volumes;
+using ClustermgrExporter.Alerting;
+
 namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>Builds the disk, space and volume tables from the leader's statistics. Without a leader they are

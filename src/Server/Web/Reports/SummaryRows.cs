@@ -1,3 +1,13 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Documents;
+
 namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>Builds the summary of a cluster for <c>status</c>: client access, leader, quorum, disks and

@@ -1,3 +1,12 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Web.Html;
+
 namespace ClustermgrExporter.Web.Reports;
 
 internal static class TaskReports
@@ -6,21 +15,21 @@ internal static class TaskReports
     /// task.</summary>
     public static ReportTable Switches(ClusterSnapshot snapshot, IEnumerable<SwitchRecord> switches) =>
         new TableBuilder<SwitchRecord>(switches)
-            .Add(PageMessages.Switch, entry => new(entry.Key) { Html = Code(entry.Key) })
-            .Add(PageMessages.State, entry => ReportCell.State(LabelNames.ToLabel(GetState(entry)), IsOdd(entry)))
-            .Add(PageMessages.Value, Value)
-            .Add(PageMessages.Expected, Expected)
-            .AddAge(PageMessages.Read, entry => snapshot.ToWallClock(entry.KnownAt))
+            .Add(UiMessages.Switch, entry => new(entry.Key) { Html = Code(entry.Key) })
+            .Add(UiMessages.State, entry => ReportCell.State(LabelNames.ToLabel(GetState(entry)), IsOdd(entry)))
+            .Add(UiMessages.Value, Value)
+            .Add(UiMessages.Expected, Expected)
+            .AddAge(UiMessages.Read, entry => snapshot.ToWallClock(entry.KnownAt))
             // On narrow screens the CSS class "usual" hides the details of a switch that is enabled as expected.
             .Build("switches", cssClass: entry => IsUsual(entry) ? "usual" : "");
 
     public static ReportTable Services(HostAnalysis analysis) =>
         new TableBuilder<IGrouping<string, ServiceCount>>(analysis.Snapshot.Services.Counts.GroupBy(idc => idc.Service))
-            .Add(PageMessages.Service, idcs => idcs.Key)
-            .Add(PageMessages.Online, Online)
-            .Add(PageMessages.Offline, Offline)
-            .Add(PageMessages.HostsOffline, idcs => OfflineHosts(analysis.Snapshot, idcs))
-            .Add(PageMessages.ProcessStates, idcs => ProcessStates(analysis, idcs.Key))
+            .Add(UiMessages.Service, idcs => idcs.Key)
+            .Add(UiMessages.Online, Online)
+            .Add(UiMessages.Offline, Offline)
+            .Add(UiMessages.HostsOffline, idcs => OfflineHosts(analysis.Snapshot, idcs))
+            .Add(UiMessages.ProcessStates, idcs => ProcessStates(analysis, idcs.Key))
             .Build("services");
 
     private static SwitchState GetState(SwitchRecord entry) => TaskSwitches.GetState(entry.Key, entry.Reading);
@@ -64,7 +73,7 @@ internal static class TaskReports
             .Hosts.Get(service)
             .CountBy(host => host.Liveness)
             .OrderBy(state => state.Key)
-            .Select(state => PageMessages.InState(state.Value, Message.ForState(LabelNames.ToLabel(state.Key))))
+            .Select(state => UiMessages.InState(state.Value, Message.ForState(LabelNames.ToLabel(state.Key))))
             .ToList();
         return states.Count == 0 ? ReportCell.Unknown : ReportCell.From(states.Aggregate(Messages.List));
     }

@@ -45,7 +45,7 @@ public sealed class RehearsedRulesTests
     public void RehearsedAlertsUseTheSeveritiesLabelsAndLinksOfTheSite()
     {
         using var folder = new TempFolder();
-        var (_, rules, _) = RulesAndDashboards.ShippedVerbOutput.Run("rules", "--severity=page=critical");
+        var (_, rules, _) = RulesAndDashboards.CommandOutput.Run("rules", "--severity=page=critical");
         folder.Write("site.rules.yaml", rules);
         var site = SitesOfTests.Load(
             folder.Write(

@@ -37,7 +37,7 @@ public sealed class CompactProfileTests
     [Fact]
     public void ADelayInTheRulesIsRefused()
     {
-        var (exit, output, error) = ShippedVerbOutput.Run("rules", "--profile=compact", "--set=DiskBroken.for=15m");
+        var (exit, output, error) = CommandOutput.Run("rules", "--profile=compact", "--set=DiskBroken.for=15m");
 
         Assert.Equal((2, ""), (exit, output));
         Assert.Contains("set paging.delays", error, StringComparison.Ordinal);
@@ -58,5 +58,5 @@ public sealed class CompactProfileTests
     }
 
     private static string Print(params string[] flags) =>
-        ShippedVerbOutput.Run(["rules", "--profile=compact", .. flags]).Output;
+        CommandOutput.Run(["rules", "--profile=compact", .. flags]).Output;
 }

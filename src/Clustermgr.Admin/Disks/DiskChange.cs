@@ -1,0 +1,9 @@
+namespace Clustermgr.Admin.Disks;
+
+public enum DiskChange
+{
+    Broken,
+    Readonly,
+    Writable,
+    Drop,
+}

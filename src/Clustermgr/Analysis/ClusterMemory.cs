@@ -1,0 +1,40 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Members;
+using Clustermgr.Analysis.Paging;
+
+namespace Clustermgr.Analysis;
+
+/// <summary>Everything that the analysis remembers from one round of polls to the next.</summary>
+public sealed record ClusterMemory
+{
+    public static readonly ClusterMemory None = new();
+
+    /// <summary>Whether every member had been polled. A fault found before that has an unknown start time.</summary>
+    public bool WasPolled { get; init; }
+
+    /// <summary>Whether most clusters of this exporter stopped responding together with this one.</summary>
+    public bool IsExporterPartitioned { get; init; }
+
+    public ImmutableArray<string> Partitioned { get; init; } = [];
+
+    public MemberFault? MemberFault { get; init; }
+
+    /// <summary>The number of expired disks by node type and IDC, where failed hosts do not explain them all.</summary>
+    public ImmutableDictionary<(string Type, string Idc), long> ExpiredDisks { get; init; } = [];
+
+    /// <summary>Disks that were hung recently, or were hung until they were marked broken, by disk id.</summary>
+    public ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> HungDisks { get; init; } = [];
+
+    /// <summary>Since when the members' responses show that clients are rejected, or are about to be.</summary>
+    public DateTimeOffset? RejectingSince { get; init; }
+
+    public PageList Paging { get; init; } = PageList.None;
+
+    public (int? Writes, int? Reads) FailedPercent { get; init; }
+
+    public PastIncident? Leading { get; init; }
+
+    /// <summary>The conditions that were true in the last round, or have been unknown since they were true.</summary>
+    public ImmutableArray<PastCondition> Conditions { get; init; } = [];
+}

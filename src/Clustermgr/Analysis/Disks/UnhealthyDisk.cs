@@ -1,0 +1,5 @@
+using Clustermgr.Sources.Disks;
+
+namespace Clustermgr.Analysis.Disks;
+
+public sealed record UnhealthyDisk(DiskReading Disk, DiskHealth Health);

@@ -1,0 +1,9 @@
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>How far an outage reaches. The names are the values of the label scope.</summary>
+public enum OutageScope
+{
+    Cluster,
+    Local,
+    Disk,
+}

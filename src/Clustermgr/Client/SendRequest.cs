@@ -1,0 +1,3 @@
+namespace Clustermgr.Client;
+
+internal delegate Task<HttpResponseMessage> SendRequest(CancellationToken ct);

@@ -1,0 +1,3 @@
+namespace Clustermgr.Collection;
+
+public delegate void RequestObserver(in CompletedRequest request);

@@ -1,0 +1,3 @@
+namespace Clustermgr.Configuration;
+
+public sealed record RulesFile(string Path, string Text);

@@ -1,0 +1,5 @@
+using System.Text.Unicode;
+
+namespace Clustermgr.Parsing;
+
+internal sealed class InvalidBodyException(string reason) : Exception(reason);

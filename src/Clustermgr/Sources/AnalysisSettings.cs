@@ -1,0 +1,25 @@
+using Clustermgr.Configuration;
+
+namespace Clustermgr.Sources;
+
+/// <summary>The settings that the analysis needs. Data is stale after StaleAfter of its read intervals.</summary>
+public sealed record AnalysisSettings : PollSettings
+{
+    public AnalysisSettings(PollSettings polls)
+        : base(polls) { }
+
+    /// <summary>True if only one member is configured, by flag, and the others are unknown.</summary>
+    public bool Sidecar { get; init; }
+
+    public string? Beside { get; init; }
+
+    public string UnfoundMembers { get; init; } = "";
+
+    /// <summary>Whether the members have the DNS names of Kubernetes pods.</summary>
+    public bool RunsInPods { get; init; }
+
+    public string CommandFlags { get; init; } = "";
+
+    public ImmutableSortedDictionary<string, string> Labels { get; init; } =
+        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+}

@@ -1,0 +1,8 @@
+namespace Clustermgr.Sources.Canary;
+
+public enum CanaryStep
+{
+    Put,
+    Get,
+    Delete,
+}

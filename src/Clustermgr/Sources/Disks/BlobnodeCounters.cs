@@ -1,0 +1,6 @@
+using static Clustermgr.Parsing.MetricLines;
+
+namespace Clustermgr.Sources.Disks;
+
+/// <param name="WriteErrors">Shard writes that failed on a disk, as opposed to those that were refused.</param>
+public sealed record BlobnodeCounters(Dictionary<ulong, DiskCounters> Disks, RequestCount Shards, long WriteErrors);

@@ -1,0 +1,22 @@
+using static Clustermgr.Parsing.MetricLines;
+
+namespace Clustermgr.Sources.Disks;
+
+public sealed class DiskCounters
+{
+    /// <summary>The read pool, the write pool, and the sum of the rest: CubeFS master adds pools for background work
+    /// and deletions.</summary>
+    public PoolCounters[] Pools { get; } = new PoolCounters[3];
+
+    /// <summary>Corrupt shards found in the current round of data inspection. A shard may be counted twice.</summary>
+    public long BadShards { get; set; }
+
+    /// <summary>The volumes of the bad shards, which only CubeFS v3.4 and v3.5 report.</summary>
+    public HashSet<uint> DamagedVolumes { get; } = [];
+
+    /// <summary>The first few bad shards, if the blobnode names them.</summary>
+    public List<ShardId> NamedShards { get; } = [];
+
+    /// <summary>Whether the current round of data inspection is known to have covered the whole disk.</summary>
+    public bool IsInspected { get; set; }
+}

@@ -1,0 +1,41 @@
+namespace Clustermgr.Sources.Disks;
+
+/// <param name="BeganAt">When the first blobnode was sampled; null until then.</param>
+public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<DiskIo>> ByHost, DateTimeOffset? BeganAt)
+{
+    public static readonly DiskIoRecords None = new([], null);
+
+    /// <summary>Whether sampling has stopped, so that a stall will be neither confirmed nor cleared.</summary>
+    public bool IsFinal { get; init; }
+
+    /// <summary>The shard requests of each blobnode whose counters can be read.</summary>
+    public ImmutableDictionary<string, ShardRequests> Shards { get; init; } = [];
+
+    public DiskIoRecords Add(string host, BlobnodeCounters counters, DateTimeOffset at) =>
+        Add(host, counters.Disks, at) with
+        {
+            Shards = Shards.SetItem(host, ShardRequests.Add(Shards.GetValueOrDefault(host), counters, at)),
+        };
+
+    public DiskIo? Find(string host, ulong disk) =>
+        ByHost.GetValueOrDefault(host, []).FirstOrDefault(io => io.Id == disk);
+
+    /// <summary>Adds a sample of a host's disks. After a restart, a disk has no series until it is used.</summary>
+    public DiskIoRecords Add(string host, Dictionary<ulong, DiskCounters> counters, DateTimeOffset at)
+    {
+        var damaged = ByHost.GetValueOrDefault(host, []).Where(io => io.Damage is not null).Select(io => io.Id);
+        var disks = counters
+            .Keys.Union(damaged)
+            .Select(id => DiskIo.Add(Find(host, id), id, counters.GetValueOrDefault(id) ?? new(), at));
+        return new(ByHost.SetItem(host, [.. disks]), BeganAt ?? at);
+    }
+
+    /// <summary>Adds what another process has measured, unless the disk is known already.</summary>
+    public DiskIoRecords Adopt(string host, DiskIo disk) =>
+        Find(host, disk.Id) is null
+            ? this with
+            {
+                ByHost = ByHost.SetItem(host, ByHost.GetValueOrDefault(host, []).Add(disk)),
+            }
+            : this;
+}

@@ -1,0 +1,3 @@
+namespace Clustermgr.Sources.Disks;
+
+public sealed record DiskJobs(ImmutableArray<DiskJob> Jobs);

@@ -1,0 +1,24 @@
+namespace Clustermgr.Sources.Disks;
+
+/// <summary>One row of /disk/list or /disk/droppinglist.</summary>
+public sealed record DiskReading(ulong Id, string Host, string Path, string Idc, string Rack, bool Readonly)
+{
+    /// <summary>Null if chunk counts were not parsed; the same applies to the other counts and sizes.</summary>
+    public long? FreeChunks { get; init; }
+
+    /// <summary>Free chunks including chunk_oversold_ratio. Only CubeFS master reports this field.</summary>
+    public long? OversoldFreeChunks { get; init; }
+
+    /// <summary>Chunks that can take a unit. clustermgr places units by the larger of the two free counts.</summary>
+    public long? UsableChunks =>
+        Readonly ? 0
+        : OversoldFreeChunks > FreeChunks ? OversoldFreeChunks
+        : FreeChunks;
+
+    public long? UsedChunks { get; init; }
+
+    /// <summary>Size and Used are in bytes.</summary>
+    public long? Size { get; init; }
+
+    public long? Used { get; init; }
+}

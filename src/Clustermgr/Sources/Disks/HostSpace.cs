@@ -1,0 +1,12 @@
+namespace Clustermgr.Sources.Disks;
+
+/// <param name="Host">The blobnode's URL.</param>
+/// <param name="Disks">The number of writable disks.</param>
+/// <param name="Free">Free chunks on writable disks only.</param>
+/// <param name="Used">Used chunks on all normal disks.</param>
+public sealed record HostSpace(string Host, string Idc, int Disks, long Free, long Used)
+{
+    public ImmutableArray<DiskChunks> Listed { get; init; } = [];
+
+    public string Rack { get; init; } = "";
+}

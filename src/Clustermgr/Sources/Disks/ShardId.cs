@@ -1,0 +1,5 @@
+using static Clustermgr.Parsing.MetricLines;
+
+namespace Clustermgr.Sources.Disks;
+
+public readonly record struct ShardId(ulong Vuid, ulong Bid);

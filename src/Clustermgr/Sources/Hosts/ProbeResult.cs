@@ -1,0 +1,17 @@
+using System.IO.Compression;
+using Clustermgr.Client;
+
+namespace Clustermgr.Sources.Hosts;
+
+public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
+{
+    /// <summary>The disks that the blobnode has loaded; null if the response has no disk list.</summary>
+    public IReadOnlyList<LoadedDisk>? Disks { get; init; }
+
+    /// <summary>Whether the blobnode requires a token for /stat that the exporter does not have.</summary>
+    public bool IsRejected { get; init; }
+
+    public bool WasLate { get; init; }
+
+    public string? LocalReason { get; init; }
+}

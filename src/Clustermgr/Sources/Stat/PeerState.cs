@@ -1,0 +1,9 @@
+namespace Clustermgr.Sources.Stat;
+
+public enum PeerState
+{
+    Unknown,
+    Probe,
+    Replicate,
+    Snapshot,
+}

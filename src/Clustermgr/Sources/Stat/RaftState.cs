@@ -1,0 +1,10 @@
+namespace Clustermgr.Sources.Stat;
+
+public enum RaftState
+{
+    Unknown,
+    Leader,
+    Follower,
+    Candidate,
+    PreCandidate,
+}

@@ -1,0 +1,10 @@
+namespace Clustermgr.Sources.Stat;
+
+public enum SchemaFindingKind
+{
+    /// <summary>A field that no known CubeFS version sends.</summary>
+    UnknownField,
+
+    /// <summary>A required field is absent, null or of another type.</summary>
+    MissingField,
+}

@@ -1,0 +1,9 @@
+using Refit;
+
+namespace Clustermgr.Sources.Switches;
+
+public interface IConfigReads
+{
+    [Get("/config/get")]
+    Task<HttpResponseMessage> GetAsync(string key, CancellationToken ct);
+}

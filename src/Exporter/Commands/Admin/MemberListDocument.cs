@@ -1,0 +1,18 @@
+using System.Text.Json.Serialization;
+
+namespace ClustermgrExporter.Commands.Admin;
+
+/// <param name="NotListed">Members that are configured but missing from the leader's peer list.</param>
+internal sealed record MemberListDocument(
+    int Version,
+    string Cluster,
+    int? Voters,
+    int? Quorum,
+    ImmutableArray<ListedMember> Members,
+    ImmutableArray<string> NotListed
+)
+{
+    // The snake_case field names of earlier releases are kept for existing scripts.
+    [JsonPropertyName("not_listed")]
+    public ImmutableArray<string> OldNotListed => NotListed;
+}

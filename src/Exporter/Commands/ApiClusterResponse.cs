@@ -1,0 +1,17 @@
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using ClustermgrExporter.Web.Api;
+using ClustermgrExporter.Web.Reports;
+
+namespace ClustermgrExporter.Commands;
+
+/// <param name="Cluster">Kept as raw JSON, so that <c>status -o json</c> can pass unknown fields through.</param>
+internal sealed record ApiClusterResponse(
+    JsonObject Cluster,
+    ReportDocument? Report = null,
+    DiskHealthDocument[]? Disks = null
+)
+{
+    public ApiCluster Facts { get; } = Cluster.Deserialize(ExporterJson.Default.ApiCluster)!;
+}

@@ -1,0 +1,136 @@
+using Clustermgr.Admin;
+using Clustermgr.Admin.Disks;
+using Clustermgr.Analysis.Disks;
+using Clustermgr.Collection;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Commands.Admin;
+
+namespace ClustermgrExporter.Commands.Disks;
+
+internal static class DiskCommand
+{
+    private const int DisksPerLine = 2000;
+
+    public static Command Create() =>
+        new Command("disk", "Show the disks of a cluster, and take them out of use.")
+        {
+            List(),
+            DiskShowCommand.Create(),
+            DiskWriteCommands.Broken(),
+            DiskWriteCommands.Readonly(),
+            DiskWriteCommands.Drop(),
+        };
+
+    public static ulong ReadId(FlagValues values, string text) =>
+        values.Id(text, $"{Quoted.From(text)} is not a disk id; write a number, such as 5") ?? 0;
+
+    private static Command List()
+    {
+        var flags = new DiskListFlags();
+        return AdminCommand.CreateRead(
+            "list",
+            $"""
+            Show all disks of the blobnodes as a tree of IDCs, racks and hosts: how full they are, in bytes and in
+            chunks, and how many points from the average of their IDC. A unit needs a free chunk, whatever the bytes.
+
+            With more than {DiskListFlags.MaxDisks} disks only hosts are shown, unless a filter or --disks is given.
+
+            {ExitCodes.DescribeList("no member answers, or the list does not end")}
+
+            Example: clustermgr-exporter disk list --config.file=exporter.yaml --cluster=prod-z0 --idc=z1 --sort=used
+            """,
+            flags.All,
+            values =>
+            {
+                var options = flags.Read(values);
+                return async (session, view, json, ct) =>
+                {
+                    if (await ReadAsync(session, view, options.States, ct) is not { } inventory)
+                    {
+                        return ExitCodes.Undetermined;
+                    }
+
+                    var listing = new DiskListing(view.Cluster.Name, inventory, options);
+                    session.Out.Write(json ? listing.ToJson() : listing.ToText());
+                    return ExitCodes.Done;
+                };
+            }
+        );
+    }
+
+    /// <summary>Lists all disks, with their health from a running exporter or else measured directly. Prints an error
+    /// and returns null if the disks cannot be listed.</summary>
+    /// <param name="states">The states that a listing selects: hung and slow take time to measure. Null for a
+    /// simulated removal, which is urgent, and needs its own measurements.</param>
+    public static async Task<DiskInventory?> ReadAsync(
+        AdminSession session,
+        ClusterView view,
+        IEnumerable<string>? states,
+        CancellationToken ct
+    )
+    {
+        var linesPrinted = 0;
+        var inventory = await view.Collector.NormalDisks.ListDisksAsync(
+            states is null ? ScanShare.Urgent : ScanShare.Interactive,
+            listed =>
+            {
+                if (listed / DisksPerLine > linesPrinted)
+                {
+                    linesPrinted = listed / DisksPerLine;
+                    session.WriteError($"{view.Cluster.Name}: {listed} disks listed");
+                }
+            },
+            ct
+        );
+        if (inventory is null)
+        {
+            session.Fail(
+                $"{view.Cluster.Name}: the disks cannot be listed: no quorum answers, or the list does not end"
+            );
+            return null;
+        }
+        if (!inventory.IsComplete)
+        {
+            session.WriteError($"{view.Cluster.Name}: not all broken, repaired or dropped disks could be listed");
+        }
+        var exporter = await view.QueryExporterAsync(view.Cluster, ct);
+        view.Collector.State.AdoptDamage(exporter);
+        if (exporter?.Disks is null || states is null)
+        {
+            await MeasureAsync(session, view, states ?? [], ct);
+        }
+        return inventory.WithHealth(
+            exporter?.Disks is { } known
+                ? disk => known.GetValueOrDefault($"{disk.Id}")
+                : view.Analysis.Storage.Health.Measure
+        );
+    }
+
+    private static async Task MeasureAsync(
+        AdminSession session,
+        ClusterView view,
+        IEnumerable<string> states,
+        CancellationToken ct
+    )
+    {
+        if (view.Collector is not { Probes: { } probes, DiskIo: { } io })
+        {
+            return;
+        }
+        var needsLatency = states.Contains("slow");
+        if (needsLatency)
+        {
+            session.WriteError(
+                "measuring latencies for 2 minutes; to skip this, query a running exporter: --exporter=URL"
+            );
+        }
+        await probes.SweepAsync(ct);
+        await io.MeasureAsync(
+            needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero,
+            _ => states.Contains("hung"),
+            session.WriteError,
+            ct
+        );
+    }
+}

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Commands.Disks;
+
+internal sealed record DiskListDocument(int Version, string Cluster, IEnumerable<ListedDiskDocument> Disks);

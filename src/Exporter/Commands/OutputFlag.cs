@@ -1,0 +1,17 @@
+namespace ClustermgrExporter.Commands;
+
+internal static class OutputFlag
+{
+    public static WordOption Create()
+    {
+        var output = Flag.Word(
+            "--output=FORMAT",
+            "Output format: table or json (default: table). Example: --output=json",
+            ["table", "json"]
+        );
+        output.Aliases.Add("-o");
+        return output;
+    }
+
+    public static bool Json(this WordOption flag, FlagValues values) => values.Word(flag) == "json";
+}

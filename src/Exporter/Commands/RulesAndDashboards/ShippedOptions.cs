@@ -1,0 +1,24 @@
+namespace ClustermgrExporter.Commands.RulesAndDashboards;
+
+/// <summary>The user's customizations that apply to both rules and dashboards.</summary>
+/// <param name="Kubernetes">How to wrap the output in Kubernetes manifests; null for plain files.</param>
+/// <param name="Severities">Maps built-in severity names to the user's names.</param>
+internal sealed record ShippedOptions(
+    KubernetesObjects? Kubernetes,
+    SelectorText? Selector,
+    ImmutableDictionary<string, string> Severities
+)
+{
+    public string Rename(string severity) => Severities.GetValueOrDefault(severity, severity);
+
+    /// <summary>Renames a severity of either shipped rules file.</summary>
+    public string RenameShipped(string severity) => Severities.GetValueOrDefault(GetClassic(severity), severity);
+
+    public static string GetClassic(string severity) =>
+        severity switch
+        {
+            "critical" => "page",
+            "warning" => "ticket",
+            _ => severity,
+        };
+}

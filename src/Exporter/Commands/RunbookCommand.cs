@@ -1,0 +1,111 @@
+using Clustermgr.Admin;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Web;
+
+namespace ClustermgrExporter.Commands;
+
+internal static partial class RunbookCommand
+{
+    public static Command Create()
+    {
+        var entries = new Lazy<Dictionary<string, string>>(() => RunbookText.GetEntries(RunbookText.Read(false)));
+        var name = Flag.OptionalArgument(
+            "ALERT",
+            "Name of the alert; without one, all names are printed. Example: NoLeader"
+        );
+        name.CompletionSources.Add(_ => entries.Value.Keys.Select(GetName));
+        var language = Flag.Word(
+            "--lang=LANGUAGE",
+            "en, or zh: Chinese, for the alerts that page (default: en). Example: --lang=zh",
+            ["en", "zh"]
+        );
+        var clusters = new ClusterFlags();
+        return new CliCommand(
+            "runbook",
+            """
+            Print what to do about an alert. With a cluster, its name and members are filled into the commands.
+
+            Example: clustermgr-exporter runbook NoLeader --cluster=prod-z0
+
+            Exit code: 0 printed, 2 there is no such alert.
+            """,
+            [name, language, .. clusters.All],
+            (values, session) =>
+            {
+                var isChinese = values.Word(language) == "zh";
+                var requested = values.Parse.GetValue(name) ?? "";
+                var title = requested.StartsWith(DirectRules.Prefix, StringComparison.OrdinalIgnoreCase)
+                    ? requested
+                    : DirectRules.Prefix + requested;
+                if (requested.Length > 0 && !entries.Value.ContainsKey(title))
+                {
+                    var hint = WordSuggestion.Hint(GetName(title), [.. entries.Value.Keys.Select(GetName)]);
+                    values.Errors.Add($"there is no alert {Quoted.From(requested)}{hint}");
+                }
+                return async ct =>
+                {
+                    if (requested.Length == 0)
+                    {
+                        session.Out.Write(string.Concat(entries.Value.Keys.Select(key => $"{GetName(key)}\n")));
+                        return ExitCodes.Done;
+                    }
+                    var entry = AddOperations(RunbookText.GetEntries(RunbookText.Read(isChinese))[title]);
+                    if (clusters.AreGiven(values))
+                    {
+                        entry = await FillAsync(entry, clusters.Load(values), session, ct);
+                    }
+                    session.Out.Write(ToPlainText(entry));
+                    return ExitCodes.Done;
+                };
+            }
+        );
+    }
+
+    private static string GetName(string title) => title[DirectRules.Prefix.Length..];
+
+    /// <summary>Appends the sections of the operations guide that the runbook entry links to.</summary>
+    private static string AddOperations(string entry) =>
+        $"{entry.TrimEnd()}\n"
+        + string.Concat(
+            RunbookText
+                .GetEntries(Assets.ReadText(WebPaths.OperationsFile))
+                .Where(section =>
+                    entry.Contains($"#{section.Key.ToLowerInvariant().Replace(' ', '-')})", StringComparison.Ordinal)
+                )
+                .Select(section => $"\n{section.Value.TrimEnd()}\n")
+        );
+
+    /// <summary>Fills the cluster's name and member addresses into the commands of a runbook entry.</summary>
+    private static async Task<string> FillAsync(
+        string entry,
+        ConfigResult loaded,
+        AdminSession session,
+        CancellationToken ct
+    )
+    {
+        if (
+            loaded.Config is not { Clusters: [_] }
+            || await ClusterFlags.ResolveAsync(loaded, session, strict: true, ct)
+                is not { Clusters: [var cluster] } config
+        )
+        {
+            session.WriteError($"the commands name no cluster: {loaded.Errors.FirstOrDefault() ?? "choose one"}");
+            return entry;
+        }
+        using var view = new ClusterView(cluster, config, session);
+        var filler = new RunbookFiller(await view.PollAsync(ct), cluster, "");
+        return filler.IsPlain ? filler.Fill(entry) : entry;
+    }
+
+    private static string ToPlainText(string markdown) =>
+        Fence().Replace(Link().Replace(markdown, "$1"), "").Replace("**", "", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"^ *```\w*\n", RegexOptions.Multiline)]
+    private static partial Regex Fence();
+
+    [GeneratedRegex(@"\[([^\]]+)\]\([^)]+\)")]
+    private static partial Regex Link();
+}

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Commands.Serve;
+
+internal sealed record HealthDocument(string Url, bool Ready, string Said);

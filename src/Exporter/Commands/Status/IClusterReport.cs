@@ -1,0 +1,46 @@
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Volumes;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Web.Reports;
+
+namespace ClustermgrExporter.Commands.Status;
+
+/// <summary>The status of one cluster, from either a one-off check of its members or a running exporter.</summary>
+internal interface IClusterReport
+{
+    string Cluster { get; }
+
+    DateTimeOffset At { get; }
+
+    VerdictKind Kind { get; }
+
+    /// <summary>Returns the highest severity of the firing and, unless onlyNow is set, pending alerts; null without
+    /// alerts.</summary>
+    Severity? GetWorst(bool onlyNow);
+
+    /// <summary>Whether a running exporter reports a firing page; null if no exporter provided alerts.</summary>
+    bool? IsPageFiring { get; }
+
+    /// <summary>Whether the report includes the alerts that need history, which only a running exporter can
+    /// evaluate.</summary>
+    bool HasHistory { get; }
+
+    /// <summary>Why the queried exporter provided no alerts; null if it did, or if none was queried.</summary>
+    string? Gap => null;
+
+    /// <summary>The impact of the removal that --without-* simulates, if any.</summary>
+    RemovalImpact? Impact => null;
+
+    /// <summary>True if the impact of --without-* could not be determined. A script must then not proceed with the
+    /// removal.</summary>
+    bool IsImpactUnknown => false;
+
+    /// <summary>The sort key of the report: the most urgent cluster is printed first.</summary>
+    int Urgency { get; }
+
+    /// <param name="watched">True with --watch, where repeated polls reveal when each alert began.</param>
+    ReportDocument CreateDocument(bool watched);
+
+    object CreateJson(ExitRule exit);
+}

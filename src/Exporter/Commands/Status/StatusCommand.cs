@@ -1,0 +1,212 @@
+using Clustermgr.Admin;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Logging;
+using ClustermgrExporter.Terminal;
+using ClustermgrSimulator;
+using Serilog.Core;
+using Serilog.Events;
+
+namespace ClustermgrExporter.Commands.Status;
+
+internal static class StatusCommand
+{
+    private const string Help = """
+        Print what is wrong, with the names of the alerts: by a one-off check of the members, or as an exporter sees it.
+
+        Only an exporter knows alerts that need a history, such as a stalled repair: name it with --exporter.
+        One --clustermgr.url is enough: the others are found at the hosts of the leader's list, with the same port.
+
+        Exit code: 0 healthy, 1 something is wrong, 2 unknown (no member answers, members may belong to
+        different clusters, or the command line or the file is invalid). Of several clusters, the highest code counts.
+        --fail-on and --exit-codes change them.
+
+        Example: clustermgr-exporter status --config.file=exporter.yaml --cluster=prod-z0
+        """;
+
+    private static readonly TimeSpan ExporterAnswersWithin = TimeSpan.FromSeconds(1);
+
+    public static Command Create()
+    {
+        var clusters = new ClusterFlags(takesSeveral: true);
+        var flags = new StatusFlags();
+        return new CliCommand(
+            "status",
+            Help,
+            [.. clusters.All, .. flags.All],
+            (values, session) =>
+            {
+                var loaded = clusters.HasSource(values) || !flags.NamesExporter(values) ? clusters.Load(values) : null;
+                var options = flags.Read(values, loaded?.Config?.Links.Exporter);
+                if (loaded is null && options.Scans)
+                {
+                    values.Errors.Add("volumes are read from the members; give --config.file or --clustermgr.url");
+                }
+                values.UsageCode = options.Exit.Unknown;
+                return async ct =>
+                {
+                    // Log only internal errors: the report already shows the cluster problems that serve would log.
+                    await using var log = LoggingSetup.Create(LogEventLevel.Error, LogFormat.Logfmt);
+                    try
+                    {
+                        if (loaded is null)
+                        {
+                            return await ShowAsync(
+                                _ => ExporterAlerts.FetchReportsAsync(options.Exporter!, clusters.GetNames(values), ct),
+                                options,
+                                session,
+                                ct
+                            );
+                        }
+                        var config = await ClusterFlags.ResolveAsync(loaded, session, strict: false, ct);
+                        return await PollAsync(config!, options, session, log, ct);
+                    }
+                    catch (Exception e) when (e is InvalidDataException or ExporterException)
+                    {
+                        session.Fail(e.Message);
+                        return options.Exit.Unknown;
+                    }
+                    catch (OperationCanceledException) when (ct.IsCancellationRequested)
+                    {
+                        ProgramConsole.Error.WriteLine("interrupted before every member responded");
+                        return options.Exit.Unknown;
+                    }
+                    catch (Exception e) when (e is not OutputLostException)
+                    {
+                        // An unhandled exception would exit with 1, which means that the cluster is unhealthy.
+                        log.Error(e, "a bug in this program; please report it");
+                        return options.Exit.Unknown;
+                    }
+                };
+            }
+        );
+    }
+
+    /// <summary>Polls and prints once, or repeatedly with --watch. Returns the exit code for the last report.</summary>
+    private static async Task<int> ShowAsync(
+        Func<bool, Task<IClusterReport[]>> read,
+        StatusOptions options,
+        AdminSession session,
+        CancellationToken ct
+    )
+    {
+        var screen = new StatusScreen(options, ProgramConsole.Size, session.Environment);
+        int? last = null;
+        try
+        {
+            while (true)
+            {
+                var reports = await read(last is null);
+                ProgramConsole.Out.Write(screen.Next(reports));
+                last = options.Exit.GetCode(reports);
+                if (options.Watch is not { } interval)
+                {
+                    return last.Value;
+                }
+                await Task.Delay(interval, ct);
+            }
+        }
+        catch (OperationCanceledException) when (ct.IsCancellationRequested && last is not null)
+        {
+            return last.Value;
+        }
+    }
+
+    private static Task<int> PollAsync(
+        ExporterConfig config,
+        StatusOptions options,
+        AdminSession session,
+        Logger log,
+        CancellationToken ct
+    )
+    {
+        var poll = new StatusPoll(config, session.CreateReadTransport, session.Time, log)
+        {
+            Exporter = new(
+                options.Exporter
+                    ?? (options.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
+                session
+            ),
+            Volumes = options.ScansAll,
+            SimulatedRemoval = options.SimulatedRemoval,
+            Progress = text => ProgramConsole.Error.WriteLine(text),
+        };
+        return ShowAsync(
+            async isFirst =>
+            {
+                var (exporterAlerts, polled) = await FetchAsync(
+                    config,
+                    options,
+                    (targets, stop) => PollAsync(targets, isFirst, stop),
+                    ct
+                );
+                return
+                [
+                    .. config.Clusters.Select(cluster =>
+                        polled.TryGetValue(cluster.Name, out var report)
+                            ? AddAlerts(report, exporterAlerts?.ForCluster(cluster.Name))
+                            : (IClusterReport)exporterAlerts!.Reports[cluster.Name]
+                    ),
+                ];
+            },
+            options,
+            session,
+            ct
+        );
+
+        Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
+            ImmutableArray<ClusterConfig> targets,
+            bool isFirst,
+            CancellationToken stop
+        ) =>
+            SlowWork.AwaitWithNoticeAsync(
+                poll.PollAsync(targets.Contains, stop),
+                $"asking {Pluralizer.Count(targets.Sum(cluster => cluster.Members.Length), "member")} …",
+                isFirst && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },
+                TimeProvider.System
+            );
+    }
+
+    /// <summary>Queries the exporter, then polls the clusters that it has no report for. If the exporter is slow,
+    /// polling starts in parallel, because a Nagios check times out after ten seconds.</summary>
+    private static async Task<(ExporterAlerts? Alerts, IReadOnlyDictionary<string, StatusReport> Polled)> FetchAsync(
+        ExporterConfig config,
+        StatusOptions options,
+        Func<ImmutableArray<ClusterConfig>, CancellationToken, Task<IReadOnlyDictionary<string, StatusReport>>> poll,
+        CancellationToken ct
+    )
+    {
+        if (options.Exporter is not { } exporter)
+        {
+            return (null, await poll(config.Clusters, ct));
+        }
+        var fetching = ExporterAlerts.FetchAsync(
+            exporter,
+            config.PageSeverities,
+            options.Scans ? [] : config.Clusters.Select(cluster => cluster.Name),
+            ct
+        );
+        using var cancelPolling = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        var isQuick = await Task.WhenAny(fetching, Task.Delay(ExporterAnswersWithin, ct)) == fetching;
+        var meanwhile = isQuick ? null : poll(config.Clusters, cancelPolling.Token);
+        var exporterAlerts = await fetching;
+        if (meanwhile is not null && exporterAlerts.Reports.Count == 0)
+        {
+            return (exporterAlerts, await meanwhile);
+        }
+        await cancelPolling.CancelAsync();
+        await (meanwhile ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return (
+            exporterAlerts,
+            await poll(config.Clusters.RemoveAll(cluster => exporterAlerts.Reports.ContainsKey(cluster.Name)), ct)
+        );
+    }
+
+    private static StatusReport AddAlerts(StatusReport report, ExporterAlerts? alerts) =>
+        report with
+        {
+            Alerts = alerts,
+            Notes = alerts?.Note is { } note ? report.Notes.Add(note) : report.Notes,
+        };
+}

@@ -1,0 +1,5 @@
+using System.Runtime.InteropServices;
+
+namespace ClustermgrExporter.Commands;
+
+internal sealed record VersionDocument(string Version, string Revision, string Runtime, string Platform);

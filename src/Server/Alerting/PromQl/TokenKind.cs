@@ -1,0 +1,11 @@
+namespace ClustermgrExporter.Alerting.PromQl;
+
+internal enum TokenKind
+{
+    End,
+    Word,
+    Number,
+    Duration,
+    Text,
+    Symbol,
+}

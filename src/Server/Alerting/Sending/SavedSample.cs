@@ -1,0 +1,5 @@
+using System.Text.Json.Serialization;
+
+namespace ClustermgrExporter.Alerting.Sending;
+
+internal sealed record SavedSample(string Metric, Dictionary<string, string> Labels, double Value);

@@ -1,0 +1,9 @@
+using Clustermgr.Analysis.Paging;
+
+namespace ClustermgrExporter.Alerting;
+
+internal enum Severity
+{
+    Ticket,
+    Page,
+}

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Configuration;
+
+internal sealed record ConfigPosition(string File, string Path, int Line);

@@ -1,0 +1,10 @@
+using System.Net.Security;
+using System.Security.Authentication;
+
+namespace ClustermgrExporter.Configuration;
+
+internal sealed record WebConfigResult(
+    WebConfig? Config,
+    ImmutableArray<string> Errors,
+    ImmutableArray<string> Warnings
+);

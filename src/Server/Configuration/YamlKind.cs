@@ -1,0 +1,14 @@
+using YamlDotNet.Core;
+using YamlDotNet.Core.Events;
+
+namespace ClustermgrExporter.Configuration;
+
+internal enum YamlKind
+{
+    Text,
+    List,
+    Map,
+
+    /// <summary>An unsupported node. Its error has already been reported, so readers skip it silently.</summary>
+    Refused,
+}

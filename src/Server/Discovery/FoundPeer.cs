@@ -1,0 +1,10 @@
+using System.Text.Json.Serialization;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+
+namespace ClustermgrExporter.Discovery;
+
+internal sealed record FoundPeer(ulong Node, string Name, string Url)
+{
+    public MemberConfig ToMember() => new(Name, new(Url));
+}

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Exposition;
+
+internal sealed record FamilyRenderer<T>(Family Family, Action<LineWriter, T> Write);

@@ -1,0 +1,5 @@
+using System.Text.Json.Serialization;
+
+namespace ClustermgrExporter.Polling.History;
+
+internal sealed record FailedRequests(long Writes, long Reads);

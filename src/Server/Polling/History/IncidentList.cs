@@ -1,0 +1,6 @@
+using System.Text.Json.Serialization;
+
+namespace ClustermgrExporter.Polling.History;
+
+/// <summary>The response of /api/v1/incidents, newest incident first.</summary>
+internal sealed record IncidentList(ImmutableArray<IncidentRecord> Incidents);

@@ -1,0 +1,12 @@
+using Clustermgr.Sources.Disks;
+
+namespace ClustermgrExporter.Polling.History;
+
+/// <summary>The state of a cluster that survives a restart: client availability and open incidents.</summary>
+internal sealed record SavedCluster(
+    string Name,
+    DateTimeOffset ObservedAt,
+    SavedHealth Writes,
+    SavedHealth Reads,
+    ImmutableArray<IncidentRecord> Incidents
+);

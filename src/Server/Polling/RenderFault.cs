@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Polling;
+
+internal delegate void RenderFault(string family, Exception fault);

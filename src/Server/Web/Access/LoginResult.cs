@@ -1,0 +1,13 @@
+using System.Security.Cryptography;
+using System.Threading.RateLimiting;
+
+namespace ClustermgrExporter.Web.Access;
+
+internal enum LoginResult
+{
+    Accepted,
+    Refused,
+
+    /// <summary>Too many password checks are queued. The client may retry.</summary>
+    Busy,
+}

@@ -1,0 +1,25 @@
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Documents;
+
+namespace ClustermgrExporter.Web.Api;
+
+internal sealed record AlertDocument(
+    string Name,
+    string State,
+    ImmutableArray<LabelDocument> Labels,
+    string Since,
+    string? FiresAt
+)
+{
+    public static AlertDocument Create(Alert alert) =>
+        new(
+            alert.Name,
+            alert.FiresAt is null ? "firing" : "pending",
+            [.. alert.Labels.Select(label => new LabelDocument(label.Key, label.Value))],
+            JsonText.FormatTime(alert.Since!.Value),
+            JsonText.FormatTime(alert.FiresAt)
+        );
+}

@@ -1,0 +1,14 @@
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using ClustermgrExporter.Web.Reports;
+
+namespace ClustermgrExporter.Web.Api;
+
+/// <param name="Report">The report for the <c>status</c> command; null unless requested.</param>
+internal sealed record ClusterResponseDocument(
+    string At,
+    double PollIntervalSeconds,
+    ClusterWithHistory Cluster,
+    ReportDocument? Report = null,
+    IEnumerable<DiskHealthDocument>? Disks = null
+);

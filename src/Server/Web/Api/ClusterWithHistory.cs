@@ -1,0 +1,18 @@
+using System.Text.Json.Serialization;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Polling.History;
+
+namespace ClustermgrExporter.Web.Api;
+
+/// <param name="history">The cluster's samples and events; null to omit them from the JSON document.</param>
+internal sealed class ClusterWithHistory(ClusterStatus status, ClusterHistory? history, string runbooks)
+    : ClusterDetail(status, runbooks)
+{
+    [JsonPropertyOrder(2)]
+    public HistoryDocument? History =>
+        history is null ? null : new(StepSeconds: 60, history.Samples().Select(sample => new SampleDocument(sample)));
+
+    [JsonPropertyOrder(2)]
+    public IEnumerable<EventDocument>? Events => history?.Events().Reverse().Select(entry => new EventDocument(entry));
+}

@@ -1,0 +1,17 @@
+using System.Text.Json.Serialization;
+using Clustermgr.Analysis.Conditions;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling.History;
+
+namespace ClustermgrExporter.Web.Api;
+
+internal sealed class EventDocument(ClusterEvent entry)
+{
+    public string Id => JsonText.FormatId(entry.Id);
+    public string At => JsonText.FormatTime(entry.At);
+    public string Cluster => entry.Cluster;
+    public string Kind => entry.Change.Kind;
+    public string Subject => entry.Change.Subject;
+    public bool Bad => entry.Change.Bad;
+    public string Sentence => entry.Change.Sentence;
+}

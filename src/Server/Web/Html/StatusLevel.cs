@@ -1,0 +1,13 @@
+using Clustermgr.Analysis.Paging;
+using ClustermgrExporter.Alerting;
+
+namespace ClustermgrExporter.Web.Html;
+
+/// <summary>The status levels of a cluster, worst first.</summary>
+internal enum StatusLevel
+{
+    Page,
+    Ticket,
+    Unknown,
+    Good,
+}

@@ -1,0 +1,31 @@
+using Clustermgr.Analysis.Paging;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+
+namespace ClustermgrExporter.Web.Html;
+
+internal static class VerdictText
+{
+    /// <summary>A cluster is critical while it pages, or its clients are at risk.</summary>
+    public static StatusLevel GetLevel(ClusterStatus status) =>
+        status.IsOver ? StatusLevel.Good
+        : status.FiringPages > 0 ? StatusLevel.Page
+        : status.Incidents is [var worst, ..] ? (worst.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket)
+        : status.Verdict.Kind switch
+        {
+            VerdictKind.Healthy => StatusLevel.Good,
+            VerdictKind.Unknown => StatusLevel.Unknown,
+            _ => StatusLevel.Ticket,
+        };
+
+    public static string GetCssClass(StatusLevel level) => level.ToString().ToLowerInvariant();
+
+    public static Markup Render(ClusterStatus status)
+    {
+        var level = GetLevel(status);
+        var words = status.Incidents is [var worst, ..] ? worst.Headline : status.VerdictMessage;
+        return Markup.From(
+            $"""<span class="verdict {GetCssClass(level)}">{StateIcon.GetIcon(level)}<span>{words}</span></span>"""
+        );
+    }
+}

@@ -1,0 +1,150 @@
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Web.Html;
+
+namespace ClustermgrExporter.Web;
+
+/// <summary>Serves the status page at /. The page is complete without JavaScript; status.js only refreshes
+/// it.</summary>
+/// <param name="peers">The status pages of exporters that poll other clusters.</param>
+internal sealed class StatusEndpoint(
+    ClusterRegistry registry,
+    string telemetryPath,
+    ImmutableArray<Uri> peers,
+    ExporterMetrics exporter
+)
+{
+    public Task ServeAsync(HttpContext context)
+    {
+        var clusters = registry.Clusters.ToImmutableArray();
+        var requested = context.Request.Query["cluster"].ToString();
+        var selected =
+            requested.Length > 0 ? registry.Find(requested)
+            : clusters.Length == 1 ? clusters[0]
+            : null;
+        var status =
+            (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
+            : selected is not null ? Detail(selected, clusters.Length == 1, context.Request.Query)
+            : requested.Length > 0 ? CreateUnknownPage(clusters, requested)
+            : List(registry.Statuses, ListQuery.Parse(context.Request.Query));
+        return status.WriteAsync(context);
+    }
+
+    private HtmlLayout List(ImmutableArray<ClusterStatus> clusters, ListQuery query) =>
+        new(telemetryPath)
+        {
+            Title = ListView.Title(clusters),
+            Level = clusters.IsEmpty ? StatusLevel.Unknown : clusters.Min(VerdictText.GetLevel),
+            Links = LinkList.Render(registry.Links, peers, null),
+            Main = Markup.From($"{Notices()}{ListView.Render(clusters, query)}{Alerts()}"),
+            Refresh = new(clusters.Max(status => (DateTimeOffset?)status.Snapshot.WallClockAt), registry.Interval),
+        };
+
+    private HtmlLayout Detail(ClusterPoller poller, bool alone, IQueryCollection query)
+    {
+        var range = PlotRange.Parse(query["range"].ToString());
+        var status = poller.Publication.Status;
+        var details = DetailView.Render(
+            status,
+            poller.Publication.History,
+            [.. registry.Incidents.List(poller.Cluster.Name)],
+            alone,
+            range,
+            query["host"].ToString()
+        );
+        return new(telemetryPath)
+        {
+            Title = DetailView.Title(status),
+            Level = VerdictText.GetLevel(status),
+            Links = LinkList.Render(registry.Links, peers, poller.Cluster.Name),
+            Main = Markup.From($"{Notices()}{details}{Alerts()}"),
+            Refresh = new(status.Snapshot.WallClockAt, poller.Interval),
+        };
+    }
+
+    private HtmlLayout CreateIncidentPage(string id)
+    {
+        var incident = IncidentId.Find(registry.Incidents.List(), id);
+        return new(telemetryPath)
+        {
+            Title = incident?.Headline ?? UiMessages.NoSuchIncident,
+            Links = LinkList.Render(registry.Links, peers, incident?.Cluster),
+            Main = incident is null
+                ? Markup.From($"""<h1 tabindex="-1">{UiMessages.NoSuchIncident}</h1>""")
+                : new PostMortemTemplate { Incident = incident },
+            Status = incident is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
+            Refresh = new(null, registry.Interval),
+        };
+    }
+
+    /// <summary>Renders warnings about the exporter itself, such as a failed reload or rule evaluation.</summary>
+    private Markup Notices()
+    {
+        var alerting = exporter.Telemetry.Alerting;
+        return Markup.Join([
+            registry.IsPartitioned ? Notice(UiMessages.ExporterPartitioned, "notice page") : null,
+            exporter.Telemetry.Config.LastReloadSuccessful ? null : Notice(UiMessages.ReloadFailed),
+            alerting.Failure is { Length: > 0 } failure ? Notice(UiMessages.CannotEvaluate(failure)) : null,
+            .. alerting.ClockWarnings.Select(clock =>
+                Markup.From($"""<p class="notice">{clock.Key}: {clock.Value}.</p>""")
+            ),
+            alerting.Current is { SkippedRules: > 0 and var skipped }
+                ? Notice(UiMessages.RulesSkipped(HtmlText.Counted(skipped, "rule")))
+                : null,
+        ]);
+
+        static Markup Notice(Message text, string style = "notice") =>
+            Markup.From($"<p class=\"{style}\">{text}</p>\n");
+    }
+
+    /// <summary>Renders whether this exporter currently sends alerts; null if alerting is not configured.</summary>
+    private Markup? Alerts()
+    {
+        if (exporter.Telemetry.Alerting.Current is not { Sends: { } sends } view)
+        {
+            return null;
+        }
+        var role = sends ? UiMessages.SendsAlerts : UiMessages.SendsNoAlerts;
+        return Markup.From(
+            $"""
+
+            <p class="alerting">{role} {UiMessages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
+            (<a href="api/v1/alerts">JSON</a>).</p>
+            """
+        );
+    }
+
+    private HtmlLayout CreateUnknownPage(ImmutableArray<ClusterPoller> clusters, string requested)
+    {
+        var nearest = WordSuggestion.Find(requested, clusters.Select(poller => poller.Cluster.Name));
+
+        return new(telemetryPath)
+        {
+            Title = UiMessages.NoSuchCluster,
+            Links = LinkList.Render(registry.Links, peers, null),
+            Main = new UnknownClusterTemplate
+            {
+                Name = requested,
+                Nearest = nearest,
+                Elsewhere = peers.IsEmpty ? null : Elsewhere(requested),
+            },
+            Status = StatusCodes.Status404NotFound,
+            Refresh = new(null, registry.Interval),
+        };
+    }
+
+    private Markup Elsewhere(string requested)
+    {
+        var links = peers.Select(peer =>
+            Markup.From(
+                $"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(requested)}">{peer.Authority}</a>"""
+            )
+        );
+        return Markup.From($"""<p>{UiMessages.PolledElsewhere(Markup.Join(links, ", "))}</p>""");
+    }
+}

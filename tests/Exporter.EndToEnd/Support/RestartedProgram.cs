@@ -1,0 +1,8 @@
+namespace ClustermgrExporter.EndToEnd.Support;
+
+internal enum RestartedProgram
+{
+    Exporter,
+    Prometheus,
+    Alertmanager,
+}
