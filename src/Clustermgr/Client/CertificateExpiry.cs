@@ -21,13 +21,18 @@ public sealed class CertificateExpiry : DelegatingHandler
     public static DateTimeOffset? Get(HttpResponseMessage response) =>
         response.RequestMessage is { } request && request.Options.TryGetValue(Key, out var at) ? at : null;
 
-    protected override async Task<HttpResponseMessage> SendAsync(
+    protected override Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request,
+        CancellationToken cancellationToken
+    ) => IsSecure(request) ? SendSecureAsync(request, cancellationToken) : base.SendAsync(request, cancellationToken);
+
+    private async Task<HttpResponseMessage> SendSecureAsync(
         HttpRequestMessage request,
         CancellationToken cancellationToken
     )
     {
         var response = await base.SendAsync(request, cancellationToken);
-        if (IsSecure(request) && _expiryByServer.TryGetValue(request.RequestUri!.Authority, out var at))
+        if (_expiryByServer.TryGetValue(request.RequestUri!.Authority, out var at))
         {
             Set(request, at);
         }

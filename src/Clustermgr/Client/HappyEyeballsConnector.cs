@@ -18,7 +18,10 @@ public sealed class HappyEyeballsConnector(TimeProvider time, Func<IPEndPoint, C
         : this(TimeProvider.System, ConnectAsync) { }
 
     /// <exception cref="SocketException">All addresses failed. The exception is the first failure.</exception>
-    public async Task<Stream> ConnectAsync(
+    public Task<Stream> ConnectAsync(string host, IReadOnlyList<IPAddress> addresses, int port, CancellationToken ct) =>
+        addresses is [var only] ? connect(new(only, port), ct) : RaceAsync(host, addresses, port, ct);
+
+    private async Task<Stream> RaceAsync(
         string host,
         IReadOnlyList<IPAddress> addresses,
         int port,

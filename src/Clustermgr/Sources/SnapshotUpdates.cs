@@ -35,7 +35,10 @@ public static class SnapshotUpdates
             At = at,
         };
         member = member with { Tallies = member.Tallies.SetItem((int)endpoint, counted) };
-        return (before with { At = at, Members = before.Members.SetItem(index, member) }).DropStale();
+        var after = before with { At = at, Members = before.Members.SetItem(index, member) };
+
+        // Every round has a /stat request, whatever its outcome.
+        return endpoint == Endpoint.Stat || outcome != Outcome.Ok ? after.DropStale() : after;
     }
 
     /// <summary>Drops the values that were not read again within StaleAfter intervals.</summary>

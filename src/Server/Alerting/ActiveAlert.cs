@@ -5,10 +5,19 @@ namespace ClustermgrExporter.Alerting;
 /// <summary>The state of a pending or firing alert. Times of type double are monotonic seconds.</summary>
 internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 {
+    /// <summary>Texts are rendered again after this time, because a sample may have left a query's range.</summary>
+    private const double MaxTextAgeSeconds = 60;
+
     public Rule Rule { get; set; } = rule;
 
     /// <summary>All labels of the alert, including alertname and the labels that the rule adds.</summary>
-    public LabelSet Labels { get; set; } = labels;
+    public LabelSet Labels
+    {
+        get;
+        set => (field, SortedLabels) = (value, Sort(value));
+    } = labels;
+
+    public ImmutableSortedDictionary<string, string> SortedLabels { get; private set; } = Sort(labels);
 
     public AlertState State { get; set; }
 
@@ -41,16 +50,18 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
     public AlertTexts? Texts { get; set; }
 
     private double _renderedAt = double.NaN;
+    private int _inputHash;
 
     public bool WasSent { get; set; }
 
-    /// <summary>Returns the alert's texts, and renders them again if the expression currently matches.</summary>
+    /// <summary>Returns the alert's texts, and renders them again if the expression matches and their inputs have
+    /// changed. Rendering every time would take a third of the CPU in a large outage.</summary>
     public AlertTexts GetTexts(Instant at, AlertTemplateGlobals site)
     {
-        if (Texts is null || (IsActiveNow && _renderedAt != at.MonotonicSeconds))
+        if (Texts is null || (IsActiveNow && _renderedAt != at.MonotonicSeconds && !AreTextsCurrent(at, site)))
         {
             Texts = AlertTexts.Render(this, at, site);
-            _renderedAt = at.MonotonicSeconds;
+            (_renderedAt, _inputHash) = (at.MonotonicSeconds, HashInputs(at, site));
         }
         return KeepFiringSince is null ? Texts : Texts.End();
     }
@@ -60,4 +71,26 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
     /// <param name="now">The monotonic time in seconds that corresponds to <paramref name="wall"/>.</param>
     public DateTimeOffset GetSince(double now, DateTimeOffset wall) =>
         ActiveAtWall ??= wall - TimeSpan.FromSeconds(now - ActiveAt);
+
+    private bool AreTextsCurrent(Instant at, AlertTemplateGlobals site) =>
+        Texts!.Inputs is not null
+        && at.MonotonicSeconds - _renderedAt < MaxTextAgeSeconds
+        && _inputHash == HashInputs(at, site);
+
+    private int HashInputs(Instant at, AlertTemplateGlobals site)
+    {
+        var hash = HashCode.Combine(Rule, Labels, Value, site);
+        foreach (var metric in Texts!.Inputs ?? [])
+        {
+            foreach (var series in at.Store.Find(metric))
+            {
+                var value = series.At(at.Sample);
+                hash = HashCode.Combine(hash, series.Labels, value.HasValue, value);
+            }
+        }
+        return hash;
+    }
+
+    private static ImmutableSortedDictionary<string, string> Sort(LabelSet labels) =>
+        labels.Pairs.ToImmutableSortedDictionary(StringComparer.Ordinal);
 }

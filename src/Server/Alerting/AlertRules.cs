@@ -1,9 +1,11 @@
+using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Exposition;
 
 namespace ClustermgrExporter.Alerting;
 
@@ -16,7 +18,7 @@ internal sealed record AlertRules
     private const double AnnotationLookbackSeconds = 300;
 
     private readonly Dictionary<string, double> _lookbackSeconds;
-    private readonly ILookup<string, Selector> _selectors;
+    private readonly Dictionary<string, Selector[]> _selectors;
     private readonly HashSet<string> _annotationMetrics;
 
     public AlertRules(IEnumerable<Rule> rules)
@@ -24,16 +26,21 @@ internal sealed record AlertRules
         All = [.. rules];
         _selectors = All.SelectMany(rule => rule.Expression.All())
             .OfType<Selector>()
-            .ToLookup(selector => selector.Metric);
+            .GroupBy(selector => selector.Metric)
+            .ToDictionary(same => same.Key, same => same.OrderBy(selector => selector.Matchers.Length).ToArray());
         _annotationMetrics = [.. All.SelectMany(rule => rule.Annotations).SelectMany(text => text.Value.Metrics)];
         _lookbackSeconds = All.SelectMany(rule => rule.Reads)
             .Select(read => (read.Metric, Seconds: read.LookbackSeconds))
             .Concat(_annotationMetrics.Select(metric => (Metric: metric, Seconds: AnnotationLookbackSeconds)))
             .GroupBy(read => read.Metric)
             .ToDictionary(reads => reads.Key, reads => reads.Max(read => read.Seconds));
+        ClusterFamilies = Catalogue.Cluster.RemoveAll(family => !UsesMetric(family.Family.Name));
     }
 
     public ImmutableArray<Rule> All { get; }
+
+    /// <summary>The metric families of a cluster that these rules read.</summary>
+    public ImmutableArray<FamilyRenderer<ClusterAnalysis>> ClusterFamilies { get; }
 
     public bool IsCompact { get; init; }
 
@@ -57,8 +64,17 @@ internal sealed record AlertRules
 
     public bool UsesMetric(string metric) => _lookbackSeconds.ContainsKey(metric);
 
-    public bool UsesSeries(string metric, LabelSet labels) =>
-        _annotationMetrics.Contains(metric) || _selectors[metric].Any(selector => selector.Matches(labels));
+    public bool UsesSeries(string metric, LabelSet labels)
+    {
+        foreach (var selector in _selectors.TryGetValue(metric, out var selectors) ? selectors : [])
+        {
+            if (selector.Matches(labels))
+            {
+                return true;
+            }
+        }
+        return _annotationMetrics.Contains(metric);
+    }
 
     /// <summary>The metrics that some rule reads with a lookback of more than five minutes.</summary>
     public IEnumerable<string> LongLookbackMetrics =>

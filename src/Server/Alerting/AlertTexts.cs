@@ -21,6 +21,9 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     /// <summary>The label title of the series that the description has read, if any.</summary>
     public string? IncidentTitle { get; private init; }
 
+    /// <summary>The metrics that the templates queried; null if the texts can change while these do not.</summary>
+    public string[]? Inputs { get; private init; }
+
     public string? Failure { get; private init; }
 
     public string Summary => Find("summary") ?? Sentence;
@@ -31,7 +34,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     public string Sentence =>
         IsRecovered
             ? RecoveredDescription
-            : string.Join(
+            : field ??= string.Join(
                 ' ',
                 (Find(DescriptionAnnotation) ?? Find("summary") ?? "").Split(
                     (char[]?)null,
@@ -42,9 +45,10 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     public static AlertTexts Render(ActiveAlert alert, Instant at, AlertTemplateGlobals site)
     {
         List<QueryRow> rows = [];
+        List<Expression> parts = [];
         var context = CreateContext(alert.Labels.Pairs.ToDictionary(), alert.Value, at, site.ExternalLabels) with
         {
-            Query = text => [.. rows = RuleEvaluator.Query(text, at)],
+            Query = Query,
             ExternalUrl = site.Page?.AbsoluteUri.TrimEnd('/') ?? "",
         };
         var quoted = CreateContext(
@@ -69,7 +73,19 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             Command = command is null ? "" : Render(command, quoted),
             Failure = context.Failure,
             IncidentTitle = title,
+            Inputs = parts.Exists(part =>
+                part is TimeExpression or RangeExpression { NeedsHistory: true } or Selector { OffsetSeconds: > 0 }
+            )
+                ? null
+                : [.. parts.OfType<Selector>().Select(selector => selector.Metric).Distinct()],
         };
+
+        List<QueryRow> Query(string text)
+        {
+            var query = PromQlParser.Parse(text);
+            parts.AddRange(query.All());
+            return [.. rows = RuleEvaluator.Query(query, at)];
+        }
 
         string RenderAnnotation(string name, AlertTemplate template)
         {

@@ -45,6 +45,9 @@ internal sealed class ClusterRuleEvaluator(
     private readonly Dictionary<string, string> _memberNames = new(StringComparer.Ordinal);
     private AlertRules _readers = readers ?? rules;
 
+    /// <summary>The alerts of the latest result, including those that a more severe one replaces.</summary>
+    public ImmutableArray<Alert> Shown { get; private set; } = [];
+
     public AlertTemplateGlobals Site { get; set; } = AlertTemplateGlobals.None;
 
     /// <summary>Whether a built-in alert cannot be evaluated, so an incident may go unnoticed.</summary>
@@ -112,13 +115,10 @@ internal sealed class ClusterRuleEvaluator(
             analysis.Snapshot.Cluster,
             (metric, labels, value) => Add(metric, labels, sample, value)
         );
-        foreach (var family in Catalogue.Cluster)
+        foreach (var family in Rules.ClusterFamilies)
         {
-            if (Rules.UsesMetric(family.Family.Name))
-            {
-                // Ignore rendering errors: only this metric family is lost, and /metrics reports the same error.
-                samples.Render(family, analysis, static (_, _) => { });
-            }
+            // Ignore rendering errors: only this metric family is lost, and /metrics reports the same error.
+            samples.Render(family, analysis, static (_, _) => { });
         }
     }
 
@@ -160,7 +160,7 @@ internal sealed class ClusterRuleEvaluator(
     public AlertList GetResult(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         new(
             // A custom rules file may define a ticket and a page with the same name; keep the more severe alert.
-            [.. GetAlerts(alerts, at, wall).DistinctBy(alert => (alert.Name, alert.Key))],
+            [.. (Shown = [.. GetAlerts(alerts, at, wall)]).DistinctBy(alert => (alert.Name, alert.Key))],
             Failures.Select(failure => $"{failure.Key}: {failure.Value}").FirstOrDefault(Rules.Failure)
         );
 
@@ -168,8 +168,8 @@ internal sealed class ClusterRuleEvaluator(
         alerts
             .Where(alert => DirectRules.IsShown(alert.Rule))
             .OrderByDescending(alert => Rules.GetSeverity(alert.Labels["severity"]))
-            .ThenBy(alert => Rules.All.IndexOf(alert.Rule))
-            .ThenBy(alert => $"{alert.Labels}", StringComparer.Ordinal)
+            .ThenBy(alert => Rules.All.IndexOf(alert.Rule, 0, ReferenceEqualityComparer.Instance))
+            .ThenBy(alert => alert.Labels.ToString(), StringComparer.Ordinal)
             .Select(alert => CreateAlert(alert, at, wall));
 
     public void Prune() => Store.Forget(_readers.GetLookbackSeconds, Active.Select(alert => alert.Labels));
@@ -273,7 +273,7 @@ internal sealed class ClusterRuleEvaluator(
             Member = alert.Labels["member"],
             Kind = alert.Rule.Kind,
             Key = string.Join(' ', subject.Select(label => $"{label.Key}={label.Value}")),
-            Labels = alert.Labels.Pairs.ToImmutableSortedDictionary(StringComparer.Ordinal),
+            Labels = alert.SortedLabels,
             Since = since,
             FiresAt = alert.State == AlertState.Pending ? since + alert.Rule.For : null,
             FiredAt = alert.FiredAt is { } fired ? wall - TimeSpan.FromSeconds(at.MonotonicSeconds - fired) : null,

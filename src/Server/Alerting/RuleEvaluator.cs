@@ -91,11 +91,10 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
         }
     }
 
-    public static List<QueryRow> Query(string text, Instant at) =>
-        [
-            .. Evaluate(PromQlParser.Parse(text), at)
-                .Select(element => new QueryRow(element.Labels.Pairs.ToDictionary(), element.Value)),
-        ];
+    public static List<QueryRow> Query(string text, Instant at) => Query(PromQlParser.Parse(text), at);
+
+    public static List<QueryRow> Query(Expression query, Instant at) =>
+        [.. Evaluate(query, at).Select(element => new QueryRow(element.Labels.Pairs.ToDictionary(), element.Value))];
 
     /// <summary>Evaluates an expression as a vector; a scalar becomes one element without labels.</summary>
     private static List<Element> Evaluate(Expression expression, Instant at) =>
@@ -107,7 +106,11 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
     {
         foreach (var element in found)
         {
-            var labels = rule.Labels.Aggregate(element.Labels, (set, label) => set.With(label.Key, label.Value));
+            var labels = element.Labels;
+            foreach (var (name, value) in rule.Labels)
+            {
+                labels = labels.With(name, value);
+            }
             store.Add(rule.Name, labels, at.Sample, element.Value);
         }
     }

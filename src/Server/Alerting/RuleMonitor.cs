@@ -58,7 +58,8 @@ internal sealed class RuleMonitor : BackgroundService
         _outbox = new AlertOutbox(services, file);
     }
 
-    public Uri Page { get; set; } = new($"http://{Environment.MachineName}/");
+    /// <summary>The base of the links in alerts. Takes effect with the next configuration.</summary>
+    public Uri BaseUrl { get; set; } = new($"http://{Environment.MachineName}/");
 
     /// <summary>Prepares a new configuration and returns a function that applies it and cannot fail. Active alerts are
     /// kept.</summary>
@@ -94,6 +95,7 @@ internal sealed class RuleMonitor : BackgroundService
                 Restore(config, senders);
             }
             await _outbox.UseAsync(config, senders);
+            _exporter.Site = AlertTemplateGlobals.Create(config, BaseUrl);
             _configured.TrySetResult();
         }
         finally
@@ -238,9 +240,10 @@ internal sealed class RuleMonitor : BackgroundService
         var wall = _services.Time.GetUtcNow();
         var sample = _times.Add(now, _rules.ClusterRules.MaxLookbackSeconds);
         var own = _services.Telemetry.Read();
-        _exporter.Site = Site;
-        _exporter.AddSamples(own with { Url = own.Url ?? Page.AbsoluteUri.TrimEnd('/') }, sample);
+
+        _exporter.AddSamples(own with { Url = own.Url ?? BaseUrl.AbsoluteUri.TrimEnd('/') }, sample);
         _exporter.Evaluate(_exporter.CreateInstant(sample, wall), isComplete: true);
+        var alerts = _exporter.GetAlerts(_exporter.Active, _exporter.CreateInstant(sample, wall), wall).ToList();
         var watched = new HashSet<string>(StringComparer.Ordinal);
         foreach (var publication in _services.Registry.Clusters.Select(poller => poller.Publication))
         {
@@ -251,7 +254,9 @@ internal sealed class RuleMonitor : BackgroundService
             var isComplete =
                 analysis.Snapshot is
                 { PolledOnce: true, SwitchesAttempted: true, DisksAttempted: true, ServicesAttempted: true };
-            publication.Publish(cluster.Evaluate(analysis, sample, wall, isComplete), isPreview: false);
+            var result = cluster.Evaluate(analysis, sample, wall, isComplete);
+            publication.Publish(result, isPreview: false);
+            alerts.AddRange(cluster.Shown);
             if ((sample + watched.Count) % PruneInterval == 0)
             {
                 cluster.Prune();
@@ -267,12 +272,10 @@ internal sealed class RuleMonitor : BackgroundService
         _services.Telemetry.Alerting.Current = new(
             _outbox.Send([.. All], sample, now, wall),
             wall,
-            [.. All.SelectMany(owner => owner.GetAlerts(owner.Active, owner.CreateInstant(sample, wall), wall))],
+            [.. alerts],
             _rules.Skipped
         );
     }
-
-    private AlertTemplateGlobals Site => AlertTemplateGlobals.Create(_outbox.Config, Page);
 
     private double ElapsedSeconds => _services.Time.GetElapsedTime(_startedAt).TotalSeconds;
 
@@ -284,7 +287,7 @@ internal sealed class RuleMonitor : BackgroundService
         {
             _clusters.Add(cluster, alerts = new ClusterRuleEvaluator(_rules.ClusterRules, _times, _exporter));
         }
-        alerts.Site = Site;
+        alerts.Site = _exporter.Site;
         return alerts;
     }
 

@@ -62,12 +62,12 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
         }
         for (var i = 0; i < family.Labels.Length; i++)
         {
-            _lines.Write(family.BeforeLabel(i));
+            Append(family.BeforeLabel(i));
             AppendLabel(i < first ? Cluster! : labels[i - first]);
         }
-        _lines.Write(family.BeforeValue);
+        Append(family.BeforeValue);
         _lines.Advance(value.Write(_lines.GetSpan(SampleValue.MaxLength)));
-        _lines.Write("\n"u8);
+        Append("\n"u8);
     }
 
     /// <summary>Writes an info sample (value 1) with extra labels. The caller must validate the label names.</summary>
@@ -78,17 +78,28 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
             observer(_family!.Name, [new(_family.Labels[0], Cluster!), .. labels], 1);
             return;
         }
-        _lines.Write(_family!.BeforeLabel(0));
+        Append(_family!.BeforeLabel(0));
         AppendLabel(Cluster!);
         foreach (var (name, value) in labels)
         {
             Encoding.UTF8.GetBytes($"\",{name}=\"", _lines);
             AppendLabel(value);
         }
-        _lines.Write(_family.BeforeValue);
-        _lines.Write("1\n"u8);
+        Append(_family.BeforeValue);
+        Append("1\n"u8);
     }
 
     /// <summary>Encodes an unpaired surrogate as U+FFFD, because strict parsers reject invalid UTF-8.</summary>
-    private void AppendLabel(string value) => Encoding.UTF8.GetBytes(LabelText.Escape(value), _lines);
+    private void AppendLabel(string value)
+    {
+        var text = LabelText.Escape(value);
+        _lines.Advance(Encoding.UTF8.GetBytes(text, _lines.GetSpan(3 * text.Length)));
+    }
+
+    /// <summary>Faster than the Write extension, which calls the buffer through an interface.</summary>
+    private void Append(ReadOnlySpan<byte> bytes)
+    {
+        bytes.CopyTo(_lines.GetSpan(bytes.Length));
+        _lines.Advance(bytes.Length);
+    }
 }

@@ -147,7 +147,7 @@ internal static class ExporterServices
                 config.Peers.OwnUrl = new(served, $"{setup.Options.RoutePrefix}/");
                 url = setup.Options.GetBaseUrl(served);
             }
-            rules.Page = url ?? rules.Page;
+            rules.BaseUrl = url ?? rules.BaseUrl;
             telemetry.Url = url?.AbsoluteUri.TrimEnd('/');
             return config.StartAlertingAsync(setup.Alerting, rules.Prepare);
         }

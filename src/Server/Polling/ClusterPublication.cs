@@ -10,9 +10,12 @@ namespace ClustermgrExporter.Polling;
 /// poll. Also records each change in the history and the log.</summary>
 internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory history, ChangeLog changes)
 {
+    private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
+
     private readonly Lock _publishing = new();
     private volatile ClusterStatus _status = new(start, changes.LogFault);
-    private volatile bool _hasChanged = true;
+    private bool _hasChanged = true;
+    private DateTimeOffset? _unobservedSince;
 
     /// <summary>The alerts of the last rule evaluation, not counting previews.</summary>
     private AlertList? _evaluated;
@@ -40,23 +43,36 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
     /// <summary>Publishes a new analysis. Not safe for concurrent calls.</summary>
     public void Publish(ClusterAnalysis before, ClusterAnalysis after)
     {
-        var found = ClusterChanges.Between(before, after).ToList();
-        if (after.Snapshot.PolledOnce)
-        {
-            found.AddRange(History.Incidents.Observe(after));
-        }
+        var found = ClusterChanges.Between(before, after);
         lock (_publishing)
         {
+            if ((after.Snapshot.At - _unobservedSince)?.Duration() >= Round)
+            {
+                ObserveClients();
+            }
             _status = _status with { Analysis = after };
             Record(found);
+            _unobservedSince ??= after.Snapshot.At;
+            var isNews = found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;
+            _hasChanged |= isNews;
+            if (isNews || before.Snapshot.Canaries != after.Snapshot.Canaries)
+            {
+                ObserveClients();
+            }
         }
-        _hasChanged |= found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;
         History.Add(after);
     }
 
     /// <summary>Returns whether a member, the leader, a disk or a task switch has changed since the last
     /// call.</summary>
-    public bool TakeChanged() => Interlocked.Exchange(ref _hasChanged, false);
+    public bool TakeChanged()
+    {
+        lock (_publishing)
+        {
+            ObserveClients();
+            return Interlocked.Exchange(ref _hasChanged, false);
+        }
+    }
 
     /// <param name="isPreview">True for a provisional result, which is shown but not logged or recorded.</param>
     public void Publish(AlertList alerts, bool isPreview)
@@ -65,6 +81,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         {
             if (!isPreview)
             {
+                ObserveClients();
                 Record(AlertChanges.Between(_evaluated, alerts));
                 _evaluated = alerts;
                 Record(AlertChanges.Between(_paged, _paged = _status.Analysis.Paging));
@@ -79,6 +96,19 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
 
     /// <summary>Flushes all throttled log lines. Called after the last poll.</summary>
     public void Close() => changes.LogSuppressed(isFinal: true);
+
+    /// <summary>Records whether clients can write and read. That runs most stages of the analysis, so routine responses
+    /// that arrive together are observed once.</summary>
+    private void ObserveClients()
+    {
+        if (_unobservedSince is not null && Snapshot.PolledOnce)
+        {
+            _unobservedSince = null;
+            var found = History.Incidents.Observe(Analysis);
+            Record(found);
+            _hasChanged |= !found.IsEmpty;
+        }
+    }
 
     private void Record(IEnumerable<ClusterChange> found)
     {

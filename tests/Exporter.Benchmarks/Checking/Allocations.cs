@@ -69,7 +69,7 @@ internal static class Allocations
     /// <summary>The average size of a series in bytes, plain and compressed, in a scrape of 100 clusters.</summary>
     public static (double Plain, double Gzip) BytesOfSeries()
     {
-        var pages = Enumerable.Range(1, 100).Select(number => PolledCluster.Poll(number).Page);
+        var pages = Enumerable.Range(1, 100).Select(number => PolledCluster.Poll(number).Status);
         var page = new MetricsBody([.. pages], new ExporterLines([], []));
         using var text = new MemoryStream();
         page.WriteTo(text, MetricsFormat.Text004);

@@ -21,7 +21,7 @@ public class ScrapeBenchmarks
         var config = new ConfigState(true, DateTimeOffset.UnixEpoch, Clusters);
         var telemetry = new ExporterTelemetry(() => config, () => ProcessReading.Read());
         _endpoint = new MetricsEndpoint(
-            () => [.. clusters.Select(cluster => cluster.Page)],
+            () => [.. clusters.Select(cluster => cluster.Status)],
             new ExporterMetrics(telemetry, TimeProvider.System)
         );
     }

@@ -1,64 +1,66 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
-/// <summary>Compares the CPU time of this build with that of another build. Both poll the same 1,000 clusters at the
-/// same time, and are scraped every 10 s.</summary>
+/// <summary>Compares the CPU time of this build with that of another build. Both poll the same 300 clusters at the
+/// same time, and are scraped every 10 s: while the members answer, and while they refuse connections.</summary>
 internal static class VersusBenchmark
 {
-    /// <summary>A single simulator process has too few file descriptors for the connections of two exporters.</summary>
-    private const int Simulators = 2;
+    private const int Clusters = 300;
 
     public static async Task<bool> RunAsync(CancellationToken ct)
     {
-        if (PublishedExporter.Programs is not [var program, var other])
+        if (PublishedExporter.Programs is not [_, _])
         {
             Console.Error.WriteLine("set EXPORTER_BESIDE to the program to compare with");
             return false;
         }
-        var (fleets, config) = (new List<BenchmarkProcess>(), Path.GetTempFileName());
-        try
+        var listed = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var fleet = BenchmarkProcess.Start(
+            "dotnet",
+            [typeof(VersusBenchmark).Assembly.Location, "fleet", $"{Clusters}"],
+            line => listed.TrySetResult(line.Split("--config.file=")[^1])
+        );
+        var config = await listed.Task.WaitAsync(TimeSpan.FromMinutes(2), ct);
+        if (!await CompareAsync("members answer", config, membersUp: 3 * Clusters, ct))
         {
-            await File.WriteAllTextAsync(config, "poll_interval: 15s\nclusters:\n", ct);
-            for (var fleet = 0; fleet < Simulators; fleet++)
-            {
-                var lines = await File.ReadAllLinesAsync(await StartFleetAsync(fleets, ct), ct);
-                var clusters = lines
-                    .Skip(2)
-                    .Select(line => line.Replace("cluster-", $"cluster-{fleet}", StringComparison.Ordinal));
-                await File.AppendAllLinesAsync(config, clusters, ct);
-            }
-            await using var first = await PublishedExporter.StartAsync(program, config, ct);
-            await using var second = await PublishedExporter.StartAsync(other, config, ct);
-            PublishedExporter[] both = [first, second];
-            await ScrapeAsync(both, times: 8, ct); // warm-up: every kind of poll has run
-            var before = both.Select(exporter => exporter.Sample().Cpu).ToList();
-            var clock = Stopwatch.StartNew();
-            await ScrapeAsync(both, times: 12, ct);
-            var cores = both.Zip(before, (exporter, cpu) => (exporter.Sample().Cpu - cpu) / clock.Elapsed).ToList();
-            Report.Line($"{cores[0]:P1} of a core, the other {cores[1]:P1}: a ratio of {cores[0] / cores[1]:0.00}");
-            Report.Line(
-                $"{Report.Mib(first.Sample().ResidentKib)}, the other {Report.Mib(second.Sample().ResidentKib)}"
-            );
-            return !fleets.Exists(fleet => fleet.HasExited);
+            return false;
         }
-        finally
-        {
-            await Task.WhenAll(fleets.Select(fleet => fleet.DisposeAsync().AsTask()));
-            File.Delete(config);
-        }
+
+        // The fleet listens only on 127.0.0.1.
+        var text = await File.ReadAllTextAsync(config, ct);
+        await File.WriteAllTextAsync(config, text.Replace("127.0.0.1", "127.0.0.2", StringComparison.Ordinal), ct);
+        return await CompareAsync("members refuse connections", config, membersUp: 0, ct);
     }
 
-    /// <returns>The path of an exporter configuration that lists the simulated clusters.</returns>
-    private static Task<string> StartFleetAsync(List<BenchmarkProcess> fleets, CancellationToken ct)
+    private static async Task<bool> CompareAsync(string title, string config, int membersUp, CancellationToken ct)
     {
-        var config = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
-        fleets.Add(
-            BenchmarkProcess.Start(
-                "dotnet",
-                [typeof(VersusBenchmark).Assembly.Location, "fleet", $"{1000 / Simulators}"],
-                line => config.TrySetResult(line.Split("--config.file=")[^1])
-            )
-        );
-        return config.Task.WaitAsync(ct);
+        await using var first = await PublishedExporter.StartAsync(PublishedExporter.Programs[0], config, ct);
+        await using var second = await PublishedExporter.StartAsync(PublishedExporter.Programs[1], config, ct);
+        PublishedExporter[] both = [first, second];
+        await ScrapeAsync(both, times: 8, ct); // warm-up: every kind of poll has run
+        var before = both.Select(exporter => exporter.Sample().Cpu).ToList();
+        var clock = Stopwatch.StartNew();
+
+        // Memory rises and falls with garbage collections, so take its mean.
+        const int Scrapes = 12;
+        var resident = new long[2];
+        for (var scrape = 0; scrape < Scrapes; scrape++)
+        {
+            await ScrapeAsync(both, times: 1, ct);
+            resident = [.. both.Zip(resident, (exporter, sum) => sum + (exporter.Sample().ResidentKib / Scrapes))];
+        }
+        var cores = both.Zip(before, (exporter, cpu) => (exporter.Sample().Cpu - cpu) / clock.Elapsed).ToList();
+        foreach (var exporter in both)
+        {
+            var up = Regex.Count(await exporter.ScrapeCompressedAsync(ct), @"(?m)^clustermgr_up\{.*\} 1$");
+            if (up != membersUp)
+            {
+                Console.Error.WriteLine($"{up} members are up, not {membersUp}: the fleet has died, or is overloaded");
+                return false;
+            }
+        }
+        Report.Line($"{title}: {cores[0]:P1} of a core, the other {cores[1]:P1}: ratio {cores[0] / cores[1]:0.00}");
+        Report.Line($"{Report.Mib(resident[0])}, the other {Report.Mib(resident[1])}");
+        return true;
     }
 
     private static async Task ScrapeAsync(PublishedExporter[] exporters, int times, CancellationToken ct)

@@ -288,7 +288,7 @@ public sealed class StatusScenarioTests
                 .List.Alerts[0]
                 .Labels.ToImmutableSortedDictionary(label => label.Name, label => label.Value),
         };
-        var report = polled with { Page = polled.Page with { Evaluated = new([own], "") }, Alerts = alerts };
+        var report = polled with { Status = polled.Status with { Evaluated = new([own], "") }, Alerts = alerts };
 
         var cells = report
             .CreateDocument(watched: false)

@@ -170,7 +170,7 @@ public sealed class StatusTextTests
         using var cluster = _fixture.Simulated();
         cluster.SetSwitch("balance", "Enable");
         var reports = Judge(cluster);
-        Assert.Equal(["TaskSwitchIneffective"], reports[0].Page.Evaluated!.Alerts.Select(finding => finding.Name));
+        Assert.Equal(["TaskSwitchIneffective"], reports[0].Status.Evaluated!.Alerts.Select(finding => finding.Name));
         Assert.Equal(
             (ExitCodes.Findings, ExitCodes.Done),
             (new ExitRule(Severity.Ticket).GetCode(reports), new ExitRule(Severity.Page).GetCode(reports))
@@ -267,7 +267,10 @@ public sealed class StatusTextTests
             {
                 var report = Judge(named.Cluster).Single();
                 var snapshot = report.Analysis.Snapshot with { Cluster = named.Name };
-                return report with { Page = report.Status with { Analysis = ClusterAnalysis.FromSnapshot(snapshot) } };
+                return report with
+                {
+                    Status = report.Status with { Analysis = ClusterAnalysis.FromSnapshot(snapshot) },
+                };
             }),
         ];
 

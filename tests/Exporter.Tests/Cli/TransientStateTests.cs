@@ -21,7 +21,7 @@ public sealed class TransientStateTests
                     _ => new EditedMembers(new SimulatorHandler([cluster], cli.Clock), edits),
                     StatusCliFixture.Config(cluster)
                 )[0]
-                .Page.Alerts.Select(finding => finding.Name);
+                .Status.Alerts.Select(finding => finding.Name);
 
             void Change(JsonNode stat)
             {

@@ -368,7 +368,7 @@ public sealed class PeerDiscoveryTests : IDisposable
             {
                 Content = new ByteArrayContent(
                     JsonSerializer.SerializeToUtf8Bytes(
-                        new ClusterResponseDocument("", 5, new ClusterWithHistory(page.Page, page.History, ""), null),
+                        new ClusterResponseDocument("", 5, new ClusterWithHistory(page.Status, page.History, ""), null),
                         ApiJsonContext.Default.ClusterResponseDocument
                     )
                 ),

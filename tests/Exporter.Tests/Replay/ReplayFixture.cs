@@ -79,7 +79,7 @@ internal sealed class ReplayFixture : ILogEventSink
 
     public Page ReadPage()
     {
-        var bytes = Samples.Bytes(new MetricsBody(_fleet.Pages, Samples.NoOwnLines));
+        var bytes = Samples.Bytes(new MetricsBody(_fleet.Statuses, Samples.NoOwnLines));
         return new Page(Now, Encoding.UTF8.GetString(bytes));
     }
 

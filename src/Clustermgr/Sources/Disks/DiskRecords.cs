@@ -11,8 +11,15 @@ public sealed record DiskRecords
 {
     public static readonly DiskRecords None = new();
 
-    public ImmutableSortedDictionary<DiskState, DiskList> Lists { get; init; } =
-        ImmutableSortedDictionary<DiskState, DiskList>.Empty;
+    public ImmutableSortedDictionary<DiskState, DiskList> Lists
+    {
+        get;
+        init
+        {
+            field = value;
+            ReadAt = Has(DiskState.Broken) && Has(DiskState.Repairing) ? value.Values.Max(list => list.ReadAt) : null;
+        }
+    } = ImmutableSortedDictionary<DiskState, DiskList>.Empty;
 
     public ImmutableArray<DiskRecord> All { get; private init; } = [];
 
@@ -47,8 +54,7 @@ public sealed record DiskRecords
 
     /// <summary>When the newest list was read. Null unless both the broken and the repairing list are known, so that
     /// missing data does not look like a healthy cluster.</summary>
-    public DateTimeOffset? ReadAt =>
-        Has(DiskState.Broken) && Has(DiskState.Repairing) ? Lists.Values.Max(list => list.ReadAt) : null;
+    public DateTimeOffset? ReadAt { get; private init; }
 
     /// <summary>Whether <see cref="FailedAt"/> has every disk that has failed so far.</summary>
     public bool KnowsAllFailures => OnceWhole.Contains(DiskState.Repairing) && OnceWhole.Contains(DiskState.Repaired);

@@ -17,11 +17,11 @@ public sealed record CodeModePolicies(ImmutableArray<CodeModePolicy> Enabled)
     /// <summary>The cluster's only code mode; null if it has several, or if the mode is unknown.</summary>
     public CodeMode? Only => All is [var only] ? only : null;
 
-    public ImmutableArray<CodeMode> Known => [.. Enabled.Select(policy => policy.Mode).OfType<CodeMode>()];
+    public ImmutableArray<CodeMode> Known { get; } = [.. Enabled.Select(policy => policy.Mode).OfType<CodeMode>()];
 
     /// <summary>The enabled code mode with the most units, which clustermgr uses to compute writable space. Null if any
     /// enabled mode is unknown.</summary>
-    public CodeMode? Widest =>
+    public CodeMode? Widest { get; } =
         Enabled.Any(policy => policy.Mode is null) ? null : Enabled.MaxBy(policy => policy.Mode!.Units)?.Mode;
 
     /// <summary>Returns the code mode that clients get for a blob of this size.</summary>

@@ -7,10 +7,17 @@ internal static partial class PromQlLexer
     /// <exception cref="FormatException">The text contains an invalid token.</exception>
     public static List<Token> Split(string text)
     {
-        var matches = Part.Matches(text);
-        var tokens = matches.Where(match => !match.Groups["blank"].Success).Select(CreateToken).ToList();
+        var (tokens, end) = (new List<Token>(), 0);
+        foreach (var match in Part.EnumerateMatches(text))
+        {
+            end += match.Length;
+            if (text[match.Index] != '#' && !char.IsWhiteSpace(text[match.Index]))
+            {
+                tokens.Add(CreateToken(text[match.Index..end]));
+            }
+        }
         // Each match starts where the previous one ends, so the matches stop at the first invalid character.
-        if (text[matches.Sum(match => match.Length)..] is [var invalid, ..])
+        if (text[end..] is [var invalid, ..])
         {
             throw new FormatException(
                 invalid is '"' or '\'' ? "unterminated quoted string" : $"{invalid} is not valid in an expression"
@@ -19,14 +26,14 @@ internal static partial class PromQlLexer
         return [.. tokens, new(TokenKind.End, "the end")];
     }
 
-    private static Token CreateToken(Match match) =>
-        match.Groups["word"].Success ? new(TokenKind.Word, match.Value)
-        : match.Groups["text"].Success ? new(TokenKind.Text, Unescape(match.Value[1..^1]))
-        : match.Groups["symbol"].Success ? new(TokenKind.Symbol, match.Value)
-        : double.TryParse(match.Value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? new(TokenKind.Number, match.Value, number)
-        : GoDuration.ParseSeconds(match.Value) is { } seconds ? new(TokenKind.Duration, match.Value, seconds)
-        : throw new FormatException($"{match.Value} is not a duration");
+    private static Token CreateToken(string text) =>
+        char.IsAsciiLetter(text[0]) || text[0] is '_' or ':' ? new(TokenKind.Word, text)
+        : text[0] is '"' or '\'' ? new(TokenKind.Text, Unescape(text[1..^1]))
+        : text[0] is not ('.' or (>= '0' and <= '9')) ? new(TokenKind.Symbol, text)
+        : double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            ? new(TokenKind.Number, text, number)
+        : GoDuration.ParseSeconds(text) is { } seconds ? new(TokenKind.Duration, text, seconds)
+        : throw new FormatException($"{text} is not a duration");
 
     private static string Unescape(string text) =>
         Escape.Replace(
@@ -41,13 +48,13 @@ internal static partial class PromQlLexer
                 }
         );
 
-    /// <summary>Matches one token. A match outside the named groups is a number or a duration.</summary>
+    /// <summary>Matches a blank, a word, a text, a symbol, or a number or duration.</summary>
     [GeneratedRegex(
         """
-            \G(?:(?<blank>\s+|\#[^\n]*)
-            |(?<word>[A-Za-z_:][A-Za-z0-9_:]*)
-            |(?<text>"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')
-            |(?<symbol>[=!<>]=|[=!]~|[\[\](){},+*/%^<>=-])
+            \G(?:(?:\s+|\#[^\n]*)
+            |(?:[A-Za-z_:][A-Za-z0-9_:]*)
+            |(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')
+            |(?:[=!<>]=|[=!]~|[\[\](){},+*/%^<>=-])
             |[0-9.][A-Za-z0-9.]*(?:(?<=[eE])[+-][0-9]*)?)
             """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline

@@ -12,27 +12,39 @@ namespace ClustermgrExporter.Polling.History;
 /// <summary>Lists the changes between two analyses of a cluster. An ongoing failure is not a change.</summary>
 internal static class ClusterChanges
 {
-    public static IEnumerable<ClusterChange> Between(ClusterAnalysis before, ClusterAnalysis after)
+    public static List<ClusterChange> Between(ClusterAnalysis before, ClusterAnalysis after)
     {
         var old = before.Snapshot;
         var now = after.Snapshot;
-        ClusterChange?[] changes =
-        [
-            .. old
-                .Members.Zip(
-                    now.Members,
-                    (was, member) => new[] { MemberChange(was, member, now.At), SchemaChange(was, member) }
-                )
-                .SelectMany(pair => pair),
-            LeaderChange(old, now),
-            QuorumChange(old.LinearizableReadUp, now.LinearizableReadUp),
-            .. old.Disks.Disks == now.Disks.Disks ? [] : DiskChanges(old.Disks, now.Disks),
-            .. ReferenceEquals(old.DiskIo, now.DiskIo)
-                ? []
-                : HealthChanges(before.Storage.Health, after.Storage.Health, now),
-            .. old.Switches.Zip(now.Switches, SwitchChange),
-        ];
-        return changes.OfType<ClusterChange>();
+        List<ClusterChange> changes = [];
+        for (var i = 0; i < Math.Min(old.Members.Length, now.Members.Length); i++)
+        {
+            Add(MemberChange(old.Members[i], now.Members[i], now.At));
+            Add(SchemaChange(old.Members[i], now.Members[i]));
+        }
+        Add(LeaderChange(old, now));
+        Add(QuorumChange(old.LinearizableReadUp, now.LinearizableReadUp));
+        if (old.Disks.Disks != now.Disks.Disks)
+        {
+            changes.AddRange(DiskChanges(old.Disks, now.Disks));
+        }
+        if (!ReferenceEquals(old.DiskIo, now.DiskIo))
+        {
+            changes.AddRange(HealthChanges(before.Storage.Health, after.Storage.Health, now));
+        }
+        for (var i = 0; old.Switches != now.Switches && i < now.Switches.Length; i++)
+        {
+            Add(SwitchChange(old.Switches[i], now.Switches[i]));
+        }
+        return changes;
+
+        void Add(ClusterChange? change)
+        {
+            if (change is not null)
+            {
+                changes.Add(change);
+            }
+        }
     }
 
     private static ClusterChange? MemberChange(MemberRecord old, MemberRecord now, DateTimeOffset at)

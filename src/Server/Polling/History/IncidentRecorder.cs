@@ -55,7 +55,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
     }
 
-    /// <summary>Tracks client availability. Runs for every analysis, so it must avoid expensive properties.</summary>
+    /// <summary>Tracks client availability. Runs once for each round of polls.</summary>
     /// <returns>The changes in whether clients can write and read.</returns>
     public ImmutableArray<ClusterChange> Observe(ClusterAnalysis analysis)
     {
