@@ -70,21 +70,80 @@ public sealed class DoctorTests
         );
         string[] arguments =
         [
-            "doctor",
             .. cluster.Flags,
-            "-o",
-            "json",
             $"--exporter=http://{If("no-exporter", "127.0.0.1:1", exporter.Metrics.Authority)}",
             $"--prometheus={If("no-prometheus", $"{alertmanager.Url}", $"{prometheus.Url}")}",
         ];
 
+        await AssertFailsAsync(links, arguments);
+
+        string If(string fault, string broken, string otherwise = "") =>
+            faults.Split(' ').Contains(fault) ? broken : otherwise;
+    }
+
+    [Fact]
+    public async Task DoctorWorksWithTlsAndPasswordsAndNamesTheLinkThatLacksThem()
+    {
+        AlertChain.Need();
+        await using var cluster = LocalCluster.Start();
+        using var folder = new TempFolder();
+        using var authority = new Certificates();
+        using var certificate = authority.Sign("CN=server", "127.0.0.1");
+        Certificates.Write(folder.Path, "server", certificate);
+        var (ca, password) = (folder.Write("ca.pem", authority.AuthorityPem), folder.Write("password", "sesame"));
+        var web = $$"""
+            tls_server_config: { cert_file: {{folder.Path}}/server.crt, key_file: {{folder.Path}}/server.key }
+            basic_auth_users: { oncall: '{{BCrypt.Net.BCrypt.HashPassword("sesame", 4)}}' }
+            """;
+        await using var exporter = await ExporterProcess.StartAsync(
+            [.. cluster.Flags, $"--web.config.file={folder.Write("web.yml", web)}"],
+            Ct
+        );
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(
+            "route: { receiver: all }\nreceivers: [{ name: all }]",
+            Ct,
+            web
+        );
+        var config = $$"""
+            rule_files: [{{ProgramUnderTest.Repository}}/alerts/clustermgr-compact.rules.yaml]
+            alerting: { alertmanagers: [{ {{Target(alertmanager.Url)}} }] }
+            scrape_configs: [{ job_name: clustermgr, scrape_interval: 5s, {{Target(exporter.Metrics)}} }]
+            """;
+        await using var prometheus = await PrometheusProcess.StartAsync(_ => config, Ct, web);
+        string[] arguments =
+        [
+            .. cluster.Flags,
+            $"--exporter={exporter.Root}",
+            $"--prometheus=https://{prometheus.Url.Authority}",
+            .. from link in (string[])["exporter", "prometheus", "alertmanager"]
+            from flag in (string[])[$"ca-file={ca}", "username=oncall", $"password-file={password}"]
+            select $"--{link}.{flag}",
+        ];
+
+        await AssertFailsAsync("", arguments);
+        await AssertFailsAsync("prometheus", arguments.Except([$"--prometheus.ca-file={ca}"]));
+        await AssertFailsAsync(
+            "exporter alertmanager",
+            arguments.Except(["--exporter.username=oncall", "--alertmanager.username=oncall"])
+        );
+
+        string Target(Uri url) =>
+            $"scheme: https, tls_config: {{ ca_file: {ca} }}, basic_auth: {{ username: oncall, password: sesame }}, "
+            + $"static_configs: [{{ targets: ['{url.Authority}'] }}]";
+    }
+
+    internal static string Attach(AlertmanagerProcess alertmanager) =>
+        $"alerting: {{ alertmanagers: [{{ static_configs: [{{ targets: ['{alertmanager.Url.Authority}'] }}] }}] }}\n";
+
+    private static async Task AssertFailsAsync(string links, IEnumerable<string> flags)
+    {
         (int Exit, string Output, string Error) result = default;
         await Eventually.HoldsAsync(
             TimeSpan.FromMinutes(3),
             $"exactly these fail: {links}",
             async stop =>
             {
-                result = await ExporterProcess.RunAsync(arguments, stop);
+                result = await ExporterProcess.RunAsync(["doctor", "-o", "json", .. flags], stop);
                 var failed = JsonNode.Parse(result.Output)!["checks"]!
                     .AsArray()
                     .Where(check => $"{check!["status"]}" == "failed" && check["fix"] is not null);
@@ -95,12 +154,6 @@ public sealed class DoctorTests
             between: TimeSpan.FromSeconds(5)
         );
 
-        Assert.Equal(1, result.Exit);
-
-        string If(string fault, string broken, string otherwise = "") =>
-            faults.Split(' ').Contains(fault) ? broken : otherwise;
+        Assert.Equal(links.Length == 0 ? 0 : 1, result.Exit);
     }
-
-    internal static string Attach(AlertmanagerProcess alertmanager) =>
-        $"alerting: {{ alertmanagers: [{{ static_configs: [{{ targets: ['{alertmanager.Url.Authority}'] }}] }}] }}\n";
 }

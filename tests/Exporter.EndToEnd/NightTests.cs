@@ -50,7 +50,11 @@ public sealed class NightTests
             "Outage",
             TimeSpan.FromSeconds(75),
             RestartedProgram.Exporter
-        ),
+        )
+        {
+            Reminder = "QuorumLost",
+            Lasts = TimeSpan.FromMinutes(7),
+        },
         new(
             "a host dies, and the risk is low",
             cluster => KillHosts(cluster, cluster.Blobnodes.Take(1)),
@@ -240,20 +244,16 @@ public sealed class NightTests
         public IEnumerable<string> FindFaults(DateTimeOffset fixedAt)
         {
             var heard = Received;
+            var paged = heard.FindAll(notification => notification.Firing);
+            var expected = new[] { incident.Page, incident.Reminder }.OfType<string>();
 
             string[] faults =
             [
                 .. incident.Page is not null && _page is null ? new[] { $"no page within {incident.Limit}" } : [],
                 .. _page is not null && _end is null ? new[] { "its end was never told" } : [],
-                .. heard
-                    .Where(notification =>
-                        notification.Firing && !notification.FiringAlerts.SequenceEqual([incident.Page ?? ""])
-                    )
-                    .Select(notification => $"a false page: {notification}"),
-                .. heard
-                    .Where(notification => notification.Firing)
-                    .Skip(1)
-                    .Select(notification => $"paged again: {notification}"),
+                .. paged.Select(page => string.Join(' ', page.FiringAlerts)).SequenceEqual(expected)
+                    ? []
+                    : new[] { $"expected {string.Join(", ", expected)}, but paged: {string.Join("; ", paged)}" },
                 .. heard
                     .Where(notification => notification.At < fixedAt && notification.Alerts.Any(alert => !alert.Firing))
                     .Select(notification => $"said to be over too early: {notification}"),
@@ -348,6 +348,10 @@ public sealed class NightTests
         RestartedProgram Restarted
     )
     {
+        /// <summary>An alert that the example routes to the pager four minutes later, in case Outage is
+        /// silenced.</summary>
+        public string? Reminder { get; init; }
+
         /// <summary>The minimum time before the fault is fixed.</summary>
         public TimeSpan Lasts { get; init; }
 

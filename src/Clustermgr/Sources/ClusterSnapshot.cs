@@ -170,6 +170,10 @@ public sealed record ClusterSnapshot
     /// <summary>The peers that the leader currently reports as inactive, by node ID.</summary>
     public ImmutableDictionary<ulong, Inactivity> Inactive { get; init; } = [];
 
+    /// <summary>Where the probes of an earlier process were answered, until that service is listed. Without this, an
+    /// IDC that is down at startup looks like a firewall.</summary>
+    public ImmutableArray<ServicePlace> ReachedEarlier { get; init; } = [];
+
     /// <summary>True if the last poll of every member failed. The exporter itself may be partitioned.</summary>
     public bool AreAllMembersDown => Members.All(member => member is { Outcome: not null, Up: false });
 

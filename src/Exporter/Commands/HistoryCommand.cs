@@ -124,7 +124,7 @@ internal static class HistoryCommand
                             IncidentMarkdown.DescribeDuration(incident),
                             incident.Cluster,
                             IncidentMarkdown.DescribeImpact(incident.Impact),
-                            $"{incident.Fault ?? incident.Title}{(incident.Ongoing ? " (open)" : "")}",
+                            $"{incident.GetFault()}{(incident.Ongoing ? " (open)" : "")}",
                         ]
                     ),
                 ])

@@ -2,6 +2,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
 
 namespace ClustermgrExporter.Storage;
 
@@ -14,7 +15,8 @@ internal sealed record SavedFaults(
     ImmutableDictionary<ulong, DateTimeOffset?>? FailedAt,
     ImmutableDictionary<ulong, TimeSpan> Hangs,
     ImmutableArray<Page> Pages,
-    ImmutableArray<PageTimer> Timers
+    ImmutableArray<PageTimer> Timers,
+    ServicePlace[]? Reached = null
 )
 {
     public static SavedFaults From(ClusterAnalysis analysis)
@@ -45,7 +47,12 @@ internal sealed record SavedFaults(
                 : null,
             memory.HungDisks.ToImmutableDictionary(hang => hang.Key, hang => hang.Value.LastSeen - hang.Value.Began),
             [.. memory.Paging.Open.Select(page => page with { Since = snapshot.ToWallClock(page.Since) })],
-            memory.Paging.Timers
+            memory.Paging.Timers,
+            [
+                .. snapshot
+                    .Hosts.Reached.Select(place => new ServicePlace(place.Service, place.Idc))
+                    .Union(snapshot.ReachedEarlier),
+            ]
         );
     }
 
@@ -54,6 +61,7 @@ internal sealed record SavedFaults(
         new(
             start.Snapshot with
             {
+                ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],
                 Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt),
                 DiskIo = Disks
                     .Where(_ => start.Snapshot.Settings.MeasuresDisks)

@@ -129,8 +129,8 @@ internal sealed class WebEndpoints
         }
         if (!requested.EndsWith(own, StringComparison.Ordinal))
         {
-            return path.StartsWith(WebPaths.Api, StringComparison.Ordinal)
-                ? ApiEndpoints.UnknownAsync(context)
+            return path == ApiEndpoints.Clusters ? ServeAsync(context, $"{path}/", ReadOnly(_api.ClusterAsync))
+                : path.StartsWith(WebPaths.Api, StringComparison.Ordinal) ? ApiEndpoints.UnknownAsync(context)
                 : NotFoundAsync(context);
         }
         request.PathBase += new PathString(requested[..^own.Length]);

@@ -22,10 +22,15 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
 
     public Uri Url { get; }
 
-    public static async Task<AlertmanagerProcess> StartAsync(string config, CancellationToken ct)
+    public static async Task<AlertmanagerProcess> StartAsync(
+        string config,
+        CancellationToken ct,
+        string webConfig = "{}"
+    )
     {
         var folder = new TempFolder();
         folder.Write("alertmanager.yml", config);
+        folder.Write("web.yml", webConfig);
         try
         {
             var (child, url) = await LaunchAsync(folder, port: 0, ct);
@@ -59,6 +64,7 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
             [
                 $"--config.file={Path.Combine(folder.Path, "alertmanager.yml")}",
                 $"--storage.path={Path.Combine(folder.Path, "data")}",
+                $"--web.config.file={Path.Combine(folder.Path, "web.yml")}",
                 $"--web.listen-address=127.0.0.1:{port}",
                 "--cluster.listen-address=",
                 .. Directory.Exists(Path.Combine(folder.Path, "data")) && await HasStartDelayAsync(ct)

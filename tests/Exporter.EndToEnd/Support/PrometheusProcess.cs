@@ -65,13 +65,18 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
         );
 
     /// <param name="config">Creates the text of prometheus.yml from the port on which Prometheus will listen.</param>
-    public static async Task<PrometheusProcess> StartAsync(Func<int, string> config, CancellationToken ct)
+    public static async Task<PrometheusProcess> StartAsync(
+        Func<int, string> config,
+        CancellationToken ct,
+        string webConfig = "{}"
+    )
     {
         ExternalTool.Require("prometheus");
         var folder = new TempFolder();
         // Prometheus scrapes itself, so its port must be chosen before the configuration is written.
         var port = FreePort();
         folder.Write("prometheus.yml", config(port));
+        folder.Write("web.yml", webConfig);
         try
         {
             return new PrometheusProcess(folder, await LaunchAsync(folder, port, ct), port);
@@ -100,6 +105,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
                 // docs/alerting-reference.md recommends this grace period.
                 "--rules.alert.for-grace-period=1m",
                 $"--storage.tsdb.path={Path.Combine(folder.Path, "data")}",
+                $"--web.config.file={Path.Combine(folder.Path, "web.yml")}",
                 $"--web.listen-address=127.0.0.1:{port}",
             ]
         );

@@ -36,8 +36,8 @@ public sealed class ClusterStatusTests
     public void FamilyThatThrowsIsOmittedAndReportedWhileOthersAreRendered()
     {
         var full = Samples.Full();
-        // Services is never null in a real analysis. Here null simulates a bug in the renderer of a family.
-        var broken = Samples.Full(snapshot => snapshot with { Services = null! });
+        // Nothing is null in a real analysis. Here null simulates a bug in the renderer of a family.
+        var broken = Samples.Full(snapshot => snapshot with { Scheduler = null! });
         var reported = new List<string>();
         var page = new ClusterStatus(broken, (family, fault) => reported.Add($"{family}: {fault.GetType().Name}"));
 

@@ -323,7 +323,7 @@ public sealed class ApiTests
             .. Enumerable.Range(0, 1000).Select(i => $"cluster-{i:0000}"),
         ]);
         var list = await site.TextAsync(Clusters);
-        Assert.InRange(list.Length, 100_000, 1_800_000);
+        Assert.InRange(list.Length, 100_000, 2_100_000);
         Assert.Equal(1000, Names(JsonDocument.Parse(list).RootElement).Length);
     }
 

@@ -152,11 +152,7 @@ public sealed partial class StatusPageTests
         );
         Assert.Contains("<h1 tabindex=\"-1\">prod-z0</h1>", page, StringComparison.Ordinal);
         Assert.DoesNotContain("All clusters", page, StringComparison.Ordinal); // there is only one cluster
-        Assert.Contains(
-            "<b>DiskBroken</b>\n<span class=\"sentence\">Disk 5 has failed",
-            page,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("<b>DiskBroken</b> <span class=\"sentence\">Disk 5 has failed", page, StringComparison.Ordinal);
         Assert.Contains("<li>Start clustermgr on 10.0.0.3:9998.</li>", page, StringComparison.Ordinal);
         Assert.Contains("<caption>Disks that are not normal</caption>", page, StringComparison.Ordinal);
         Assert.Matches(
@@ -266,7 +262,7 @@ public sealed partial class StatusPageTests
             answer.Headers.GetValues("Content-Security-Policy").Single()
         );
         Assert.Equal("nosniff", answer.Headers.GetValues("X-Content-Type-Options").Single());
-        Assert.StartsWith("<!doctype html>\n<html lang=\"en\">\n", page, StringComparison.Ordinal);
+        Assert.StartsWith("<!doctype html><html lang=\"en\">", page, StringComparison.Ordinal);
         Assert.Single(Regex.Matches(page, "<h1[ >]"));
         Assert.Single(Regex.Matches(page, "<main[ >]"));
         Assert.Equal(Regex.Count(page, "<table[ >]"), Regex.Count(page, "<table[^>]*><caption"));
@@ -325,7 +321,7 @@ public sealed partial class StatusPageTests
         {
             var page = await site.TextAsync(path);
             Assert.Contains(
-                "<noscript><meta http-equiv=\"refresh\" content=\"10\"></noscript>\n</head>",
+                "<noscript><meta http-equiv=\"refresh\" content=\"10\"></noscript></head>",
                 page,
                 StringComparison.Ordinal
             );
@@ -605,7 +601,7 @@ public sealed partial class StatusPageTests
         GoldenFile.AssertMatches(
             $"tests/Exporter.Tests/Golden/page/{name}.html",
             Regex.Replace(MainOf(page), "</(div|p|tr|li|main)>", "$0\n"),
-            html => Regex.Replace(html, @"\s+(?=<)|(?<=>)\s+", "")
+            html => Regex.Replace(html, @"\s+(?=<)|(?<=>)\s+", "").Replace('\n', ' ')
         );
 
     private const string HostileDisks = """

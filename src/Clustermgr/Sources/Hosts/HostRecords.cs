@@ -31,7 +31,7 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
 
     /// <summary>The services and IDCs that probes have reached. Blobnodes are excluded if none responds any more,
     /// because a new firewall is more likely than the loss of all blobnodes.</summary>
-    public IReadOnlySet<(string Service, string Idc)> Reached => field ??= FindReached();
+    public IReadOnlySet<(string Service, string Idc)> Reached { get; } = FindReached(all);
 
     public HostRecord? Find(string url) => all.FirstOrDefault(host => host.Url == url);
 
@@ -39,7 +39,7 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
     public HostRecords Select(Func<HostRecord, HostRecord> update) =>
         ImmutableArray.CreateRange(all, update) is var next && next.SequenceEqual(all) ? this : new(next, listedAt);
 
-    private HashSet<(string, string)> FindReached()
+    private static HashSet<(string, string)> FindReached(ImmutableArray<HostRecord> all)
     {
         var isAnyBlobnodeReached = all.Any(host => host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers });
         return

@@ -10,7 +10,14 @@ public static class HostUpdates
         var known = before.Hosts.All.Where(host => host.Service == service.Service).ToDictionary(host => host.Url);
         var listed = service.Hosts.Select(instance =>
         {
-            var host = known.GetValueOrDefault(instance.Host) ?? new(service.Service, instance.Host, instance.Idc);
+            var host =
+                known.GetValueOrDefault(instance.Host)
+                ?? new(service.Service, instance.Host, instance.Idc)
+                {
+                    Probes = before.ReachedEarlier.Contains(new(service.Service, instance.Idc))
+                        ? ProbeHistory.AnsweredEarlier
+                        : ProbeHistory.None,
+                };
             return
                 host with
                 {
@@ -27,7 +34,11 @@ public static class HostUpdates
             .Hosts.All.Where(host => host.Service != service.Service)
             .Concat(listed)
             .OrderBy(host => host.Service, StringComparer.Ordinal);
-        return before with { Hosts = new([.. all], before.Hosts.ListedAt.SetItem(service.Service, service.ReadAt)) };
+        return before with
+        {
+            Hosts = new([.. all], before.Hosts.ListedAt.SetItem(service.Service, service.ReadAt)),
+            ReachedEarlier = before.ReachedEarlier.RemoveAll(place => place.Service == service.Service),
+        };
     }
 
     /// <summary>Applies the new probe histories of some hosts, by URL.</summary>

@@ -7,6 +7,8 @@ public sealed record ProbeHistory
 {
     public static readonly ProbeHistory None = new();
 
+    public static readonly ProbeHistory AnsweredEarlier = new() { HasAnswered = true };
+
     public ProbeOutcome? Last { get; private init; }
 
     /// <summary>The confirmed outcome. A failure needs two consecutive probes; a success needs only one.</summary>

@@ -34,8 +34,11 @@ internal sealed record IncidentRecord(
     /// <summary>Null if no access service was measured during the incident.</summary>
     public FailedRequests? FailedRequests { get; init; }
 
-    /// <summary>The title without its impact. Null if no cause is known, and in records before 1.5.0.</summary>
+    /// <summary>The title without its impact. Null in records that were stored before 1.5.0.</summary>
     public string? Fault { get; init; }
+
+    /// <summary>Stored records without a fault have it only in their title.</summary>
+    public string GetFault() => Fault ?? Title.Split(": ", 2)[^1];
 
     /// <summary>The translatable title. It is not stored, so after a restart only the English title is
     /// available.</summary>

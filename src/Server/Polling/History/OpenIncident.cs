@@ -58,7 +58,7 @@ internal sealed class OpenIncident(IncidentRecord record)
             )
             {
                 Headline = first.Headline,
-                Fault = first.Fault?.ToString(),
+                Fault = $"{first.Fault ?? first.Headline}",
             }
         );
     }
@@ -83,7 +83,7 @@ internal sealed class OpenIncident(IncidentRecord record)
                     Cause = incident.Cause,
                     Title = incident.Title,
                     Headline = incident.Headline,
-                    Fault = incident.Fault?.ToString(),
+                    Fault = $"{incident.Fault ?? incident.Headline}",
                 };
             }
             Record = Record with

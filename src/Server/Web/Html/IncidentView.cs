@@ -32,7 +32,7 @@ internal static class IncidentView
         return status.Analysis.Paging.Open.FirstOrDefault(open => open.Cause == incident.Cause)
                 is { Key.Kind: var name, Since: var since }
                 ? Markup.From($" {UiMessages.Paged($"{name}", TimeText.At(status.Snapshot.ToWallClock(since)))}")
-            : pages.MinBy(status => status.FiresAt) is { FiresAt: { } fires } next
+            : pages.MinBy(alert => alert.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
             && !status.Analysis.Diagnosis.Holds(ConditionKind.ClientsCannotWrite)
                 ? Markup.From($" {AlertItems.RenderPending(next, fires, status.Snapshot.WallClockAt)}")
