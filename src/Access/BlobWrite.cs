@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Clustermgr.Client;
 
 namespace ClustermgrExporter.Access;

@@ -4,11 +4,7 @@ using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using Clustermgr.Timing;
 
 namespace ClustermgrExporter.Access;

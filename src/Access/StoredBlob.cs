@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Services;
-
 namespace ClustermgrExporter.Access;
 
 /// <summary>A canary blob, either written or only allocated.</summary>

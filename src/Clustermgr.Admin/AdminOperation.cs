@@ -1,7 +1,5 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Admin;
 

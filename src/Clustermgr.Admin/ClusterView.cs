@@ -3,8 +3,6 @@ using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
 

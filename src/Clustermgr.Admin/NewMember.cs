@@ -1,6 +1,3 @@
-using System.Net.Http.Headers;
-using System.Text.Encodings.Web;
-
 namespace Clustermgr.Admin;
 
 public sealed record NewMember(ulong Id, string RaftHost, string NodeHost, bool Learner);

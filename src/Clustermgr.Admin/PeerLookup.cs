@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Admin;

@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Conditions;
-
 namespace Clustermgr.Admin;
 
 /// <summary>The write requests of an admin command, with the guard results and the means to verify the

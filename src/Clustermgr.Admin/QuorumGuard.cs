@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
 

@@ -1,5 +1,3 @@
-using Refit;
-
 namespace Clustermgr.Admin;
 
 internal enum WriteOutcome

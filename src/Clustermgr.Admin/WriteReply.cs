@@ -1,6 +1,3 @@
-using Clustermgr.Client;
-using Refit;
-
 namespace Clustermgr.Admin;
 
 /// <param name="Sentence">A description of the outcome, without secrets and without a final period.</param>

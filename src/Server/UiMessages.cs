@@ -1,12 +1,4 @@
-using Clustermgr.Analysis.Clients;
-using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using Clustermgr.Sources;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Polling.History;
 using static Clustermgr.Formatting.Messages;
 
 namespace ClustermgrExporter;

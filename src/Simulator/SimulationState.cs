@@ -1,5 +1,3 @@
-using ClustermgrSimulator.Scheduling;
-
 namespace ClustermgrSimulator;
 
 /// <summary>The state and periodic work of a simulated cluster. Not thread-safe: guarded by the cluster's

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ClustermgrExporter.Exposition;
 
 namespace ClustermgrExporter.EndToEnd;
 

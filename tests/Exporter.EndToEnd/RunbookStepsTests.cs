@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Runs each command in the runbooks as written, with its placeholders filled in from a simulated

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;

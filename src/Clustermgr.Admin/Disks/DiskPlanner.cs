@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;

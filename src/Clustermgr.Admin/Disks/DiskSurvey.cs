@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Collection;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Admin.Disks;
 

@@ -1,9 +1,5 @@
 using Clustermgr.Collection;
 using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Admin.Disks;
 

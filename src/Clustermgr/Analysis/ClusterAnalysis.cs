@@ -7,7 +7,6 @@ using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis;
 

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Members;
 using Clustermgr.Sources;
 
 namespace Clustermgr.Analysis;

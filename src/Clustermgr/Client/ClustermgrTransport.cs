@@ -1,7 +1,6 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using Clustermgr.Formatting;
 
 namespace Clustermgr.Client;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Configuration;
-
 namespace Clustermgr.Client;
 
 public static class ErrorResponse

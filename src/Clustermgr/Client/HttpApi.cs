@@ -1,4 +1,3 @@
-using Clustermgr.Configuration;
 using Refit;
 
 namespace Clustermgr.Client;

@@ -1,5 +1,3 @@
-using Clustermgr.Configuration;
-
 namespace Clustermgr.Client;
 
 public sealed record HttpProxy(Uri Url, Login? Login = null)

@@ -1,6 +1,4 @@
-using System.Net.Http.Headers;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Client;
 

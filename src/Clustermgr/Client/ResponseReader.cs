@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-
 namespace Clustermgr.Client;
 
 internal static class ResponseReader

@@ -1,7 +1,3 @@
-using System.Buffers.Binary;
-using System.Buffers.Text;
-using System.Security.Cryptography;
-
 namespace Clustermgr.Client;
 
 /// <summary>Signs each request's path and query. The path prefix of <paramref name="baseUrl"/> is not signed, because a

@@ -1,11 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Sources.Access;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;

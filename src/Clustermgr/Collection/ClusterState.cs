@@ -1,10 +1,5 @@
 using Clustermgr.Analysis;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;

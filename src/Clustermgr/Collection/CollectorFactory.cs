@@ -4,7 +4,6 @@ using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Scheduler;
 using Clustermgr.Timing;

@@ -1,13 +1,8 @@
 using System.Collections.Concurrent;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Canary;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;

@@ -3,7 +3,6 @@ using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Collection;

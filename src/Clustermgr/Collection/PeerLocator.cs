@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 

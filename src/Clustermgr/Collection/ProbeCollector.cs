@@ -1,14 +1,8 @@
 using System.Collections.Concurrent;
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;

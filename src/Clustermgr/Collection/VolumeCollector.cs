@@ -1,10 +1,4 @@
-using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Collection;

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace Clustermgr.Configuration;
 
 /// <param name="Url">The address that clients use, rather than a single instance that may be restarted.</param>

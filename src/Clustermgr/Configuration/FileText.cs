@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace Clustermgr.Configuration;
 
 /// <summary>The contents of a text file. If it cannot be read, Text is null and Problem has the reason, such as "no

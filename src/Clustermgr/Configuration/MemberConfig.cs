@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace Clustermgr.Configuration;
 
 /// <param name="Name">The value of the "member" label: the configured name, or else host:port.</param>

@@ -1,5 +1,4 @@
 using System.Text.Unicode;
-using Clustermgr.Formatting;
 
 namespace Clustermgr.Parsing;
 

@@ -1,4 +1,3 @@
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Parsing;

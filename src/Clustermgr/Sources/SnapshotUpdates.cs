@@ -5,7 +5,6 @@ using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
-using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Sources;
 

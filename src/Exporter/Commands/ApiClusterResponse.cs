@@ -1,6 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using ClustermgrExporter.Web.Api;
 using ClustermgrExporter.Web.Reports;
 

@@ -1,5 +1,4 @@
 using Clustermgr.Admin;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands;
 

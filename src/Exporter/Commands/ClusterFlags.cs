@@ -2,8 +2,6 @@ using Clustermgr.Admin;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Discovery;
 

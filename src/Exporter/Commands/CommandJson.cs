@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
-
 namespace ClustermgrExporter.Commands;
 
 internal static class CommandJson

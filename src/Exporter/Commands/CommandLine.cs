@@ -1,5 +1,4 @@
 using Clustermgr.Admin;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Admin;
 using ClustermgrExporter.Commands.Alerting;
 using ClustermgrExporter.Commands.Demo;

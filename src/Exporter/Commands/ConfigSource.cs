@@ -1,4 +1,3 @@
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;

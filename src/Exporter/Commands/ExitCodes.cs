@@ -1,5 +1,3 @@
-using Clustermgr.Admin;
-
 namespace ClustermgrExporter.Commands;
 
 internal static class ExitCodes

@@ -1,8 +1,5 @@
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using Clustermgr.Client;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Web.Api;
 

@@ -1,7 +1,3 @@
-using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
-
 namespace ClustermgrExporter.Commands;
 
 /// <param name="status">The HTTP status; null if no exporter responded.</param>

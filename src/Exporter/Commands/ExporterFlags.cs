@@ -1,8 +1,5 @@
-using System.CommandLine;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands;
 

@@ -1,8 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Commands.Help;
-
 namespace ClustermgrExporter.Commands;
 
 /// <summary>Creates flags from a name with a placeholder, such as --cluster=NAME, and a description that ends with an

@@ -1,8 +1,5 @@
 using Clustermgr.Admin;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Terminal;

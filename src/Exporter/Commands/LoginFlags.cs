@@ -1,6 +1,4 @@
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands;

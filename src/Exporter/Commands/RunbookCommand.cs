@@ -1,6 +1,5 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web;

@@ -1,6 +1,5 @@
 using System.CommandLine.Parsing;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Terminal;
 

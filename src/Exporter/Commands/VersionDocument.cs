@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace ClustermgrExporter.Commands;
 
 internal sealed record VersionDocument(string Version, string Revision, string Runtime, string Platform);

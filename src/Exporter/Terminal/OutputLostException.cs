@@ -1,6 +1,3 @@
-using Clustermgr.Formatting;
-using Microsoft.Win32.SafeHandles;
-
 namespace ClustermgrExporter.Terminal;
 
 /// <summary>Thrown when writing to stdout fails, with the operating system's error message.</summary>

@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using Wcwidth;
 
 namespace ClustermgrExporter.Terminal;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-
 namespace ClustermgrExporter.Terminal;
 
 /// <summary>Wraps the standard streams, so that commands do not use System.Console directly.</summary>

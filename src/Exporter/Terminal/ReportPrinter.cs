@@ -1,8 +1,4 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Terminal;

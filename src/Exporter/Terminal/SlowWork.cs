@@ -1,5 +1,3 @@
-using ClustermgrSimulator;
-
 namespace ClustermgrExporter.Terminal;
 
 internal static class SlowWork

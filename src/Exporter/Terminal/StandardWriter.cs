@@ -1,4 +1,3 @@
-using Clustermgr.Formatting;
 using Microsoft.Win32.SafeHandles;
 
 namespace ClustermgrExporter.Terminal;

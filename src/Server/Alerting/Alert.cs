@@ -1,6 +1,5 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Alerting;

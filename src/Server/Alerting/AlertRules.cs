@@ -1,7 +1,4 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Paging;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
 using ClustermgrExporter.Configuration;

@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Paging;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Alerting;

@@ -1,8 +1,6 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Alerting;
 

@@ -1,7 +1,6 @@
 using Clustermgr.Client;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;
-using Microsoft.Extensions.Hosting;
 
 namespace ClustermgrExporter.Alerting;
 

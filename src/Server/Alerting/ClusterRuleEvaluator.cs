@@ -1,9 +1,6 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Telemetry;
 

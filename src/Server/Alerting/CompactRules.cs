@@ -1,4 +1,3 @@
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Alerting;

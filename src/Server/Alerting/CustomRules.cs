@@ -1,7 +1,4 @@
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Telemetry;

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Telemetry;

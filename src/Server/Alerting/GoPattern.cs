@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>A fully anchored regular expression, as in Prometheus. Only syntax that means the same in Go and .NET is

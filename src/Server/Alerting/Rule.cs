@@ -1,9 +1,7 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Alerting;
 

@@ -1,9 +1,5 @@
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
-using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Alerting;
 

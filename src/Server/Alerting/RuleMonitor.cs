@@ -1,11 +1,8 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Telemetry;
 using Microsoft.Extensions.Hosting;
 
 namespace ClustermgrExporter.Alerting;

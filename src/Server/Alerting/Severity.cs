@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Paging;
-
 namespace ClustermgrExporter.Alerting;
 
 internal enum Severity

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Alerting;
 

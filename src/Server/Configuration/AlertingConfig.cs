@@ -1,5 +1,4 @@
 using Clustermgr.Client;
-using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Sending;
 
 namespace ClustermgrExporter.Configuration;

@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Configuration;
 

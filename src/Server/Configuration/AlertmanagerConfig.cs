@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Configuration;
 

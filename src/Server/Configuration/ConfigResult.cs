@@ -20,7 +20,7 @@ internal sealed record ConfigResult(
     public AlertingConfig? Alerting { get; init; }
 
     /// <summary>The configuration before it was narrowed to some clusters, used to find which cluster a member belongs
-    /// to. Null if <paramref name="Config"/> has all clusters.</summary>
+    /// to. Null if <see cref="Config"/> has all clusters.</summary>
     public ExporterConfig? AllClusters { get; init; }
 
     /// <summary>Where the member addresses came from, for messages: the file, and the flag or variable that named

@@ -1,7 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Configuration;
 

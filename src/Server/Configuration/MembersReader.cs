@@ -1,6 +1,5 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Configuration;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>Detects duplicate cluster names and member addresses across all files of a configuration.</summary>

@@ -1,6 +1,3 @@
-using System.Net.Security;
-using System.Security.Authentication;
-
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>A token bucket that allows one request per interval, with bursts of up to

@@ -1,4 +1,3 @@
-using System.Collections;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 

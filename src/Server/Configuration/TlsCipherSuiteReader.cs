@@ -1,5 +1,4 @@
 using System.Net.Security;
-using System.Security.Authentication;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;

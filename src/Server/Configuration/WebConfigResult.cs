@@ -1,6 +1,3 @@
-using System.Net.Security;
-using System.Security.Authentication;
-
 namespace ClustermgrExporter.Configuration;
 
 internal sealed record WebConfigResult(

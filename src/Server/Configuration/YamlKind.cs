@@ -1,6 +1,3 @@
-using YamlDotNet.Core;
-using YamlDotNet.Core.Events;
-
 namespace ClustermgrExporter.Configuration;
 
 internal enum YamlKind

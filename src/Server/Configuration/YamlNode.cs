@@ -1,6 +1,3 @@
-using YamlDotNet.Core;
-using YamlDotNet.Core.Events;
-
 namespace ClustermgrExporter.Configuration;
 
 /// <param name="Line">The 1-based line number.</param>

@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 

@@ -1,7 +1,4 @@
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
-using DnsClient;
-using DnsClient.Protocol;
 
 namespace ClustermgrExporter.Discovery;
 

@@ -1,9 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using DnsClient;
-using DnsClient.Protocol;
 
 namespace ClustermgrExporter.Discovery;
 

@@ -1,6 +1,4 @@
-using System.Text.Json.Serialization;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Discovery;
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace ClustermgrExporter.Discovery;
 
 /// <param name="Own">The URL of the sidecar's own member.</param>

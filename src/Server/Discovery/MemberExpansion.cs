@@ -1,6 +1,4 @@
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Discovery;
 

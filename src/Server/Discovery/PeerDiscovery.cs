@@ -2,9 +2,6 @@ using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting.PromQl;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Discovery;

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Discovery;

@@ -1,9 +1,7 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Volumes;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Documents;

@@ -1,15 +1,10 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Documents;
 

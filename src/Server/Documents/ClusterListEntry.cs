@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Documents;

@@ -2,7 +2,6 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;

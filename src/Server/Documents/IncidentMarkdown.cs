@@ -1,7 +1,5 @@
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Documents;

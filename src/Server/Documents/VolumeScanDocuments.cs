@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Services;
-
 namespace ClustermgrExporter.Documents;
 
 /// <param name="Missing">The number of unreadable units per volume.</param>

@@ -1,4 +1,3 @@
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 
 namespace ClustermgrExporter.Documents;

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace ClustermgrExporter.Exposition;
 
 internal sealed class Family

@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace ClustermgrExporter.Exposition;
 
 internal static class LabelText

@@ -1,5 +1,4 @@
 using System.Buffers;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Exposition;

@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Incidents;
 using ClustermgrExporter.Exposition.Families;
 using ClustermgrExporter.Polling;
 

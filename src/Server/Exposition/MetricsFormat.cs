@@ -1,5 +1,3 @@
-using ClustermgrExporter.Polling.History;
-
 namespace ClustermgrExporter.Exposition;
 
 /// <summary>The exposition formats: Prometheus text 0.0.4 and OpenMetrics 1.0.0. Sample lines are the same in

@@ -1,12 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.Polling;

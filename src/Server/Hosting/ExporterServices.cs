@@ -1,9 +1,7 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Timing;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Storage;

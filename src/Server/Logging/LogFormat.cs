@@ -1,6 +1,3 @@
-using Serilog.Core;
-using Serilog.Formatting;
-
 namespace ClustermgrExporter.Logging;
 
 internal enum LogFormat

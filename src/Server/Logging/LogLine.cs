@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Serilog.Formatting.Display;
 using Serilog.Parsing;
 

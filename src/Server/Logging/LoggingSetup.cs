@@ -1,4 +1,3 @@
-using ClustermgrExporter.Web.Reports;
 using Serilog.Core;
 using Serilog.Formatting;
 

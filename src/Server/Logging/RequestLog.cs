@@ -1,7 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using Serilog.Core;
-using Serilog.Formatting;
 
 namespace ClustermgrExporter.Logging;
 

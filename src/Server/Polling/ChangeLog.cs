@@ -1,6 +1,4 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Timing;
-using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Polling;

@@ -1,14 +1,10 @@
 using System.Numerics;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using ClustermgrExporter.Access;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.PromQl;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Storage;

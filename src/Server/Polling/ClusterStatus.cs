@@ -1,12 +1,9 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Polling;
 

@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Alerting;

@@ -9,7 +9,6 @@ using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Volumes;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Polling;
 

@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Polling;

@@ -1,5 +1,3 @@
-using Clustermgr.Client;
-
 namespace ClustermgrExporter.Telemetry;
 
 internal sealed class AlertingTelemetry

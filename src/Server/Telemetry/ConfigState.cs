@@ -1,7 +1,4 @@
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
-using Prometheus;
-using PrometheusGauge = Prometheus.Gauge;
 
 namespace ClustermgrExporter.Telemetry;
 

@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using ClustermgrExporter.Exposition;
-using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Telemetry;
 

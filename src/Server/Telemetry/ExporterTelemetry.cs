@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Exposition;
 using Prometheus;
 using PrometheusGauge = Prometheus.Gauge;

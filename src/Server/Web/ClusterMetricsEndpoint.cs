@@ -1,4 +1,3 @@
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Configuration;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 

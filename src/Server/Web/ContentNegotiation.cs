@@ -1,4 +1,3 @@
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Exposition;
 using Microsoft.Net.Http.Headers;
 

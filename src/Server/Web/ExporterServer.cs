@@ -1,4 +1,3 @@
-using Clustermgr.Client;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web.Access;

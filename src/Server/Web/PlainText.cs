@@ -1,7 +1,3 @@
-using System.IO.Compression;
-using System.IO.Hashing;
-using Microsoft.Net.Http.Headers;
-
 namespace ClustermgrExporter.Web;
 
 internal static class PlainText

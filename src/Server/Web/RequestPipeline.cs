@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using Clustermgr.Formatting;
-using Clustermgr.Sources;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web.Access;
 using Microsoft.AspNetCore.Builder;

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Documents;

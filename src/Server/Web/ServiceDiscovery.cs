@@ -1,7 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 using ClustermgrExporter.Configuration;

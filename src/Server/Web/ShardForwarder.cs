@@ -1,7 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web;
 

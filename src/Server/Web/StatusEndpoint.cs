@@ -1,7 +1,4 @@
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Telemetry;

@@ -1,5 +1,3 @@
-using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;

@@ -78,7 +78,7 @@ public sealed class LeadershipTests
     public void DeadMemberWithTheHighestTermStaysLeaderUntilItsResponseIsStale()
     {
         var died = Healthy().Says(1, Leader(2, 6, [1, 2, 3])).Fails(1, Outcome.Refused);
-        Assert.Null(ClusterAnalysis.FromSnapshot(died).Raft.ReportedLeader); // the others are still in the previous term
+        Assert.Null(ClusterAnalysis.FromSnapshot(died).Raft.ReportedLeader); // the others are in the previous term
         Assert.Equal(2UL, died.LastNamedLeader);
         // The higher term counts until the dead member's last response is stale.
         Assert.Equal("b", ClusterAnalysis.FromSnapshot(died).Raft.Leader?.Name);

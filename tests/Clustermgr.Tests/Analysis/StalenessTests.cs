@@ -129,7 +129,8 @@ public sealed class StalenessTests
         var silent = Leader(1, 5, [Peer(1), Peer(2), Peer(3, active: false)]);
         var snapshot = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Says(2, Follower(3, 5, 1));
         Assert.Null(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[2].Active);
-        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart); // c reports the leader
+        // c reports the leader.
+        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart);
 
         var dead = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Fails(2, Outcome.Refused);
         Assert.False(ClusterAnalysis.FromSnapshot(dead).Raft.Peers[2].Active);

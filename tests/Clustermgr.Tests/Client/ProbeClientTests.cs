@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace Clustermgr.Tests.Client;
 
 public sealed class ProbeClientTests

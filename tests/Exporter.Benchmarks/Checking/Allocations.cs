@@ -1,4 +1,3 @@
-using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Timing;

@@ -1,5 +1,4 @@
 using BenchmarkDotNet.Attributes;
-using Clustermgr.Parsing;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 

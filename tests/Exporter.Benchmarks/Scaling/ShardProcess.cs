@@ -1,7 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;

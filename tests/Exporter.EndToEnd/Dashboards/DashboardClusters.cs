@@ -1,5 +1,4 @@
 using ClustermgrSimulator.Faults;
-using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 

@@ -1,6 +1,4 @@
 using System.Runtime.Versioning;
-using ClustermgrExporter.EndToEnd;
-using Xunit.Sdk;
 using Xunit.v3;
 
 [assembly: SupportedOSPlatform("linux")]

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Exposition;
-
 namespace ClustermgrExporter.EndToEnd.Support;
 
 /// <summary>A running exporter process that listens on its own port.</summary>

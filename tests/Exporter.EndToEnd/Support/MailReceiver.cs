@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-
 namespace ClustermgrExporter.EndToEnd.Support;
 
 /// <summary>A minimal SMTP server that is sufficient to receive mail from Alertmanager.</summary>

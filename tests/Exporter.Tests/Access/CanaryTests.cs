@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Clustermgr.Timing;
 using ClustermgrExporter.Access;
 using ClustermgrSimulator.Access;

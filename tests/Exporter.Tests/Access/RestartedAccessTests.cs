@@ -1,5 +1,4 @@
 using ClustermgrExporter.Tests.Cli;
-using ClustermgrExporter.Tests.Polling;
 
 namespace ClustermgrExporter.Tests.Access;
 

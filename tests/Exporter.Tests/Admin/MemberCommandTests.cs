@@ -1,5 +1,3 @@
-using ClustermgrSimulator.Faults;
-
 namespace ClustermgrExporter.Tests.Admin;
 
 public sealed class MemberCommandTests : IDisposable

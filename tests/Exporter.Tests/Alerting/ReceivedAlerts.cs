@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Tests.Alerting;
 
 /// <summary>A fake Alertmanager that accepts and records every alert.</summary>

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Telemetry;
-
 namespace ClustermgrExporter.Tests.Alerting;
 
 /// <summary>An exporter whose rule evaluation has stopped must not appear healthy.</summary>

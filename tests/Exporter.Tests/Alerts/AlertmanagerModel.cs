@@ -1,5 +1,3 @@
-using ClustermgrExporter.Commands.Rehearse;
-
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>Computes the notifications of an Alertmanager. PagerSequenceTests of the end-to-end tests compares the

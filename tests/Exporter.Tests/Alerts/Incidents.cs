@@ -1,4 +1,3 @@
-using ClustermgrSimulator.Storage;
 using static ClustermgrExporter.Tests.Alerts.StatEdits;
 
 namespace ClustermgrExporter.Tests.Alerts;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>A set of rules that can be run with promtool.</summary>

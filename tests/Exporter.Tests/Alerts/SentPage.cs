@@ -1,5 +1,3 @@
-using ClustermgrExporter.Commands.Rehearse;
-
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>A page that Prometheus sends to Alertmanager. Times are in seconds.</summary>

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting.PromQl;
-
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>One recording or alerting rule from the shipped rules file.</summary>

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Terminal;
-
 namespace ClustermgrExporter.Tests.Cli;
 
 public sealed class LeaderLocatorTests

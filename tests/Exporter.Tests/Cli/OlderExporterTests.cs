@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using ClustermgrExporter.Tests.Web;
 
 namespace ClustermgrExporter.Tests.Cli;

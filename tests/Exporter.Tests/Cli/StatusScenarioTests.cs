@@ -1,9 +1,7 @@
-using System.Net.Sockets;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Tests.Exposition;
-using ClustermgrExporter.Web.Api;
 using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Cli;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Hosting;
-
 namespace ClustermgrExporter.Tests.Config;
 
 public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<ConfigFolder>

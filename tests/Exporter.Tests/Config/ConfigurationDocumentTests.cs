@@ -1,4 +1,3 @@
-using System.CommandLine;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Tests.Config;

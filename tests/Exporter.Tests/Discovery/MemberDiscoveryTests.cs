@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using ClustermgrExporter.Discovery;
-using Serilog.Core;
 
 namespace ClustermgrExporter.Tests.Discovery;
 

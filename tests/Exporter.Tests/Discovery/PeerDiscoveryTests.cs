@@ -1,7 +1,3 @@
-using System.Net.Sockets;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web.Api;

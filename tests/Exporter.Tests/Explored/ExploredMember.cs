@@ -1,9 +1,3 @@
-using ClustermgrExporter.Tests.Alerts;
-using ClustermgrSimulator.Access;
-using ClustermgrSimulator.Faults;
-using ClustermgrSimulator.Raft;
-using ClustermgrSimulator.Storage;
-
 namespace ClustermgrExporter.Tests.Explored;
 
 /// <param name="Answers">Whether the member serves HTTP. A member that starts without a quorum does not.</param>

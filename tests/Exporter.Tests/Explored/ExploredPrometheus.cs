@@ -1,5 +1,4 @@
 using ClustermgrExporter.Alerting.PromQl;
-using ClustermgrExporter.Tests.Alerts;
 
 namespace ClustermgrExporter.Tests.Explored;
 

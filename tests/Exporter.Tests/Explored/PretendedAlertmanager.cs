@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrExporter.Tests.Explored;
 
 /// <summary>A fake Alertmanager that receives alerts and tracks which of them are firing.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrExporter.Tests.Explored;
 
 /// <summary>Loading an alert state file that an older version wrote, or that was edited.</summary>

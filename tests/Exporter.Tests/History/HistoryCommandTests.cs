@@ -1,5 +1,4 @@
 using System.CommandLine;
-using ClustermgrExporter.Tests.Polling;
 using ClustermgrExporter.Tests.Web;
 
 namespace ClustermgrExporter.Tests.History;

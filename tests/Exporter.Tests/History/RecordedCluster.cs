@@ -1,6 +1,5 @@
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Tests.Cli;
-using ClustermgrExporter.Tests.Polling;
 
 namespace ClustermgrExporter.Tests.History;
 

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Cli;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 /// <summary>The risk of data loss, computed from the unit lists of the unavailable disks.</summary>

@@ -1,7 +1,3 @@
-using ClustermgrExporter.Tests.Exposition;
-using Serilog.Core;
-using Serilog.Events;
-
 namespace ClustermgrExporter.Tests.Replay;
 
 /// <summary>The text of /metrics at one time, given in seconds since the start of the recording.</summary>

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Alerts;
-
 namespace ClustermgrExporter.Tests.Repository;
 
 /// <summary>Keeps README.zh-CN.md in sync with README.md.</summary>

@@ -1,5 +1,4 @@
 using ClustermgrSimulator.Faults;
-using ClustermgrSimulator.Http;
 using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Simulator;

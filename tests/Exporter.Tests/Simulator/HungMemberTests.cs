@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ClustermgrExporter.Tests.Simulator;
 
 /// <summary>A hung member blocks the heartbeats that are sent to it, as in the recording

@@ -1,5 +1,3 @@
-using ClustermgrSimulator.Http;
-
 namespace ClustermgrExporter.Tests.Simulator;
 
 /// <summary>Polls a simulated cluster on the schedule of the recordings: /stat every second with a 2 s timeout, and

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Configuration;
-
 namespace ClustermgrExporter.Tests.Web;
 
 public sealed class ConnectionLimitTests

@@ -1,5 +1,4 @@
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Web.Html;
 

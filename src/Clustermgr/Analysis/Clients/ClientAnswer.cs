@@ -1,7 +1,5 @@
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Clients;
 

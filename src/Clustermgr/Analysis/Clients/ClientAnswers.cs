@@ -1,10 +1,7 @@
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Client;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Analysis.Clients;
 

@@ -1,9 +1,7 @@
-using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 
 namespace Clustermgr.Analysis.Clients;

@@ -1,7 +1,5 @@
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Role = Clustermgr.Analysis.Conditions.ConditionRole;
 using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
 

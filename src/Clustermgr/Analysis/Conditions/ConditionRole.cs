@@ -1,7 +1,3 @@
-using System.Runtime.CompilerServices;
-using Role = Clustermgr.Analysis.Conditions.ConditionRole;
-using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
-
 namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>How a condition is reported when no root cause explains it.</summary>

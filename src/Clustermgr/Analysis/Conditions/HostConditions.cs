@@ -1,7 +1,4 @@
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Sources;
-using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Conditions;

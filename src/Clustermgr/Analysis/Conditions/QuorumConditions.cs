@@ -2,7 +2,6 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Conditions;

@@ -5,7 +5,6 @@ using Clustermgr.Analysis.Volumes;
 using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Analysis.Conditions;
 

@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
 

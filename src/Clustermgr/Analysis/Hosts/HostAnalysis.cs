@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Members;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 

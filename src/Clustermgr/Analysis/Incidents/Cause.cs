@@ -1,8 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Incidents;
 

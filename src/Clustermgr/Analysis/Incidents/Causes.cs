@@ -1,10 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Analysis.Disks;
-using Clustermgr.Analysis.Members;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using static Clustermgr.Analysis.Conditions.ConditionKind;
 
 namespace Clustermgr.Analysis.Incidents;

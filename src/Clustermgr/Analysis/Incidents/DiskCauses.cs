@@ -2,8 +2,6 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources;
-using Clustermgr.Sources.Canary;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Switches;
 

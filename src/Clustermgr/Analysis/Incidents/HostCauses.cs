@@ -2,7 +2,6 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Incidents;

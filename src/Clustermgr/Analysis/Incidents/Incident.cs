@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Incidents;

@@ -1,7 +1,5 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Analysis.Paging;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 

@@ -1,7 +1,5 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Formatting;
-using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Incidents;
 

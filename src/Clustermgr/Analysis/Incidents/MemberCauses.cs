@@ -4,7 +4,6 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Incidents;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Members;
-
 namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>An area that needs its own kind of work, worst first. Each is an alert of the compact rules.</summary>

@@ -2,7 +2,6 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Incidents;
 

@@ -1,8 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 
 namespace Clustermgr.Analysis.Incidents;

@@ -1,4 +1,3 @@
-using Clustermgr.Client;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Members;

@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Members;

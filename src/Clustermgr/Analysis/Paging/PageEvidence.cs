@@ -2,9 +2,6 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Sources.Access;
-using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Paging;

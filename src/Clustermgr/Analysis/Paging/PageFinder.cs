@@ -1,12 +1,8 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Members;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Paging;
 

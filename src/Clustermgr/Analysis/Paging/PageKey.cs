@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 
 namespace Clustermgr.Analysis.Paging;

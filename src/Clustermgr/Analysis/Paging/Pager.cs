@@ -1,7 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Paging;
 

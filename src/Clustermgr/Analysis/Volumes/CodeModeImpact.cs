@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Services;
-
 namespace Clustermgr.Analysis.Volumes;
 
 /// <summary>The effect of a removal on the volumes of one code mode.</summary>

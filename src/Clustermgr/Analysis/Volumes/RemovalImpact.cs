@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 

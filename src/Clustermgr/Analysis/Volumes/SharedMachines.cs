@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 

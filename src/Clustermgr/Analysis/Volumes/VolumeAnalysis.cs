@@ -2,7 +2,6 @@ using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Analysis.Volumes;

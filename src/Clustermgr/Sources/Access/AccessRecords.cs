@@ -1,5 +1,4 @@
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Sources.Access;
 

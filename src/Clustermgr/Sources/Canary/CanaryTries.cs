@@ -1,4 +1,3 @@
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Sources.Canary;

@@ -1,5 +1,3 @@
-using static Clustermgr.Parsing.MetricLines;
-
 namespace Clustermgr.Sources.Disks;
 
 /// <param name="WriteErrors">Shard writes that failed on a disk, as opposed to those that were refused.</param>

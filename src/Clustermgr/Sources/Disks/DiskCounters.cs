@@ -1,5 +1,3 @@
-using static Clustermgr.Parsing.MetricLines;
-
 namespace Clustermgr.Sources.Disks;
 
 public sealed class DiskCounters

@@ -1,8 +1,4 @@
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Sources.Disks;
 

@@ -1,7 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Parsing;
 using Clustermgr.Sources.Volumes;
-using Refit;
 using static Clustermgr.Client.ClustermgrClient;
 
 namespace Clustermgr.Sources.Disks;

@@ -1,5 +1,4 @@
 using Refit;
-using static Clustermgr.Client.ClustermgrClient;
 
 namespace Clustermgr.Sources.Disks;
 

@@ -1,5 +1,3 @@
-using static Clustermgr.Parsing.MetricLines;
-
 namespace Clustermgr.Sources.Disks;
 
 /// <summary>The counters of one IO pool of one disk, since the blobnode started.</summary>

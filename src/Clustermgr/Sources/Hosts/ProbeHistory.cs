@@ -1,4 +1,3 @@
-using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Sources.Hosts;

@@ -1,5 +1,3 @@
-using System.IO.Compression;
-
 namespace Clustermgr.Sources.Hosts;
 
 public enum ProbeOutcome

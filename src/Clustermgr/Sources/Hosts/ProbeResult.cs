@@ -1,6 +1,3 @@
-using System.IO.Compression;
-using Clustermgr.Client;
-
 namespace Clustermgr.Sources.Hosts;
 
 public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)

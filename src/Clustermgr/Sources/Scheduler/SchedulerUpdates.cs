@@ -1,7 +1,4 @@
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Sources.Scheduler;

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace Clustermgr.Sources.Services;
 
 /// <summary>A volume's erasure code, numbered as in CubeFS. Numbers from 240 are site-specific and unknown to the

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace Clustermgr.Sources.Services;
 
 public sealed record ServiceInstance(string Name, string Host, string Idc)

@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Sources.Switches;
-using Refit;
 
 namespace Clustermgr.Sources.Services;
 

@@ -1,8 +1,4 @@
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Sources.Services;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace Clustermgr.Sources.Stat;
 
 /// <summary>Compares the commit indexes of a leader and of a member that reports it under a different address. Within

@@ -1,5 +1,4 @@
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Sources.Stat;
 

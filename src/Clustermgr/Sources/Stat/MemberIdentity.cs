@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace Clustermgr.Sources.Stat;
 
 /// <summary>Distinguishes a member's own response from a forwarded one. While a member installs a raft snapshot, it

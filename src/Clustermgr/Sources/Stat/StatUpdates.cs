@@ -1,8 +1,4 @@
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Sources.Stat;
 

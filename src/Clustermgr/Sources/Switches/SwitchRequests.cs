@@ -1,5 +1,4 @@
 using Clustermgr.Client;
-using Refit;
 
 namespace Clustermgr.Sources.Switches;
 

@@ -1,8 +1,3 @@
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-
 namespace Clustermgr.Sources.Switches;
 
 public static class SwitchUpdates

@@ -1,5 +1,3 @@
-using System.Numerics;
-
 namespace Clustermgr.Sources.Volumes;
 
 public readonly record struct DamagedVolume(ulong Id, VolumeDamage Damage)

@@ -1,4 +1,3 @@
-using System.Numerics;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Sources.Volumes;

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Services;
-
 namespace Clustermgr.Sources.Volumes;
 
 /// <param name="Missing">The number of unwritable units, which is the negated health_score.</param>

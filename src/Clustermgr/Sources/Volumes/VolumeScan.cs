@@ -1,4 +1,3 @@
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Sources.Volumes;

@@ -1,7 +1,6 @@
 using System.CommandLine.Parsing;
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 

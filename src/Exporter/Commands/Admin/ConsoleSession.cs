@@ -1,4 +1,3 @@
-using System.CommandLine.Parsing;
 using Clustermgr.Admin;
 using Clustermgr.Client;
 using Clustermgr.Collection;

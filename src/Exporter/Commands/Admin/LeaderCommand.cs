@@ -1,7 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Admin;
 

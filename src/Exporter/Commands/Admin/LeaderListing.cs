@@ -1,9 +1,7 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Terminal;
 

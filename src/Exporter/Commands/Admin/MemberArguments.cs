@@ -1,7 +1,5 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Admin;
 

@@ -1,10 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Commands.Help;
-using ClustermgrExporter.Configuration;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Admin;
 

@@ -1,4 +1,3 @@
-using System.CommandLine.Parsing;
 using Clustermgr.Admin;
 
 namespace ClustermgrExporter.Commands.Admin;

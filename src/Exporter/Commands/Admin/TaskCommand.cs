@@ -1,9 +1,7 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Admin;
 

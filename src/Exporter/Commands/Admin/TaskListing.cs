@@ -3,7 +3,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Reports;
 

@@ -1,5 +1,4 @@
 using Clustermgr.Admin;
-using Clustermgr.Client;
 using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Admin;

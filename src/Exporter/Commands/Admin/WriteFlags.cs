@@ -1,7 +1,5 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Admin;
 

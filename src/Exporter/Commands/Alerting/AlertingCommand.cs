@@ -1,8 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Commands.Rehearse;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web;

@@ -1,7 +1,4 @@
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
-using ClustermgrSimulator.Scenarios;
 
 namespace ClustermgrExporter.Commands.Demo;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrSimulator;
 using ClustermgrSimulator.Scenarios;
 

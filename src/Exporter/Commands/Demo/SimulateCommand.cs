@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Logging;
 using Serilog.Events;

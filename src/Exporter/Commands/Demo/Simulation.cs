@@ -1,9 +1,5 @@
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Commands.Serve;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Terminal;
 using ClustermgrSimulator;
 using ClustermgrSimulator.Network;

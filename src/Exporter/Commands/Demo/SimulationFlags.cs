@@ -1,7 +1,3 @@
-using Clustermgr.Formatting;
-using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrSimulator;
 using ClustermgrSimulator.Scenarios;
 

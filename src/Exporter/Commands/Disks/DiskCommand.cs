@@ -3,7 +3,6 @@ using Clustermgr.Admin.Disks;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Collection;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Admin;
 
 namespace ClustermgrExporter.Commands.Disks;

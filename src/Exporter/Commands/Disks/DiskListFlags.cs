@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Disks;
 

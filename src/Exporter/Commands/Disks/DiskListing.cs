@@ -1,6 +1,4 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Reports;

@@ -1,10 +1,8 @@
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Collection;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Commands.Status;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;

@@ -1,8 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Admin;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Reports;
 

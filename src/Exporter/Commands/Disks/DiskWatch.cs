@@ -2,11 +2,6 @@ using Clustermgr.Admin;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Disks;
 

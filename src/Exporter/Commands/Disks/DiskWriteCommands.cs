@@ -1,8 +1,6 @@
 using Clustermgr.Admin.Disks;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Admin;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Disks;
 

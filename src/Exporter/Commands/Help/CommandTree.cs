@@ -1,5 +1,4 @@
 using System.CommandLine.Completions;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Commands.Help;
 

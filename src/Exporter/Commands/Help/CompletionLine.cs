@@ -1,5 +1,4 @@
 using Clustermgr.Admin;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Commands.Help;
 

@@ -1,6 +1,5 @@
 using System.CommandLine.Parsing;
 using Clustermgr.Admin;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Commands.Help;
 

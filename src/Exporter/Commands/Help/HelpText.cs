@@ -1,8 +1,6 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Terminal;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Help;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace ClustermgrExporter.Commands.Help;
 
 internal static class ManPage

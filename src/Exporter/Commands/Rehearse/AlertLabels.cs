@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace ClustermgrExporter.Commands.Rehearse;
 
 /// <summary>Returns the value of an alert's label; empty if the alert lacks it.</summary>

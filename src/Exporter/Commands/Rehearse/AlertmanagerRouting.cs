@@ -1,7 +1,4 @@
-using System.Text.RegularExpressions;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Rehearse;

@@ -1,8 +1,5 @@
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,6 +1,4 @@
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Polling;

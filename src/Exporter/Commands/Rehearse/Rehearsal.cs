@@ -1,10 +1,6 @@
 using Clustermgr.Analysis;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Commands.Help;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

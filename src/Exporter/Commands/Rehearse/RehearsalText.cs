@@ -1,7 +1,3 @@
-using Clustermgr.Admin;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Terminal;
 using ClustermgrSimulator.Scenarios;
 

@@ -1,9 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Demo;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 using ClustermgrSimulator.Scenarios;
 

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis;
-using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Sending;

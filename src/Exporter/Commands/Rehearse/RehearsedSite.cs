@@ -1,9 +1,5 @@
-using Clustermgr.Analysis.Paging;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Rehearse;

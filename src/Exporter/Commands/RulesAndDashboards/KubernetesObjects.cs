@@ -1,6 +1,3 @@
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>Wraps rules and dashboards in Kubernetes manifests. Works on text, so that comments are

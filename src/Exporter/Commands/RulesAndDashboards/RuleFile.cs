@@ -1,9 +1,5 @@
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
-using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Hosting;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

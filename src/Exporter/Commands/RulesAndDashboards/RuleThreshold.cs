@@ -1,6 +1,3 @@
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>A number in the expression of a built-in alert that users may change with --set=ALERT.NAME=VALUE.</summary>

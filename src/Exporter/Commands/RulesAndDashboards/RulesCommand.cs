@@ -1,12 +1,8 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;

@@ -1,7 +1,4 @@
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

@@ -1,4 +1,3 @@
-using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using Microsoft.AspNetCore.Connections;
 

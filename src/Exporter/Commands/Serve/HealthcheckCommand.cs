@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Serve;

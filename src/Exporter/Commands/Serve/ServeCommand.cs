@@ -2,11 +2,9 @@ using Clustermgr.Admin;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Logging;
-using ClustermgrSimulator;
 using Microsoft.Extensions.Hosting.Systemd;
 using Serilog.Core;
 

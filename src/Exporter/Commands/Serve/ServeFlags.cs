@@ -1,7 +1,4 @@
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Logging;
-using ClustermgrExporter.Polling;
 using Serilog.Events;
 
 namespace ClustermgrExporter.Commands.Serve;

@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Commands.Help;
 
 namespace ClustermgrExporter.Commands.Serve;
 

@@ -1,4 +1,3 @@
-using Clustermgr.Formatting;
 using ClustermgrExporter.Hosting;
 using Microsoft.Extensions.Hosting.Systemd;
 

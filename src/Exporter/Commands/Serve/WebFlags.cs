@@ -1,7 +1,4 @@
-using Clustermgr.Client;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web;
 

@@ -1,5 +1,4 @@
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
 

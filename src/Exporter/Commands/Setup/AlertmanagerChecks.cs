@@ -1,8 +1,5 @@
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.Sending;
 
 namespace ClustermgrExporter.Commands.Setup;

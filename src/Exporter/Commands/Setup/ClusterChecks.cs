@@ -4,12 +4,10 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 using ClustermgrExporter.Commands.Status;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Logging;
 
 namespace ClustermgrExporter.Commands.Setup;

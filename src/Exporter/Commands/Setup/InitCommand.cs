@@ -1,9 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;

@@ -1,15 +1,10 @@
-using System.Net;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web.Api;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,11 +1,8 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Commands.RulesAndDashboards;
 using ClustermgrExporter.Web;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,6 +1,3 @@
-using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Paging;
-using Clustermgr.Collection;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 

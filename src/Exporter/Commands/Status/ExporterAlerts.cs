@@ -1,7 +1,5 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Web.Api;
 

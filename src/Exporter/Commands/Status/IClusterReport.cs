@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Volumes;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;

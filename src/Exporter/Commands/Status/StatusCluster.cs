@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Clustermgr.Analysis.Incidents;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Api;

@@ -1,10 +1,8 @@
 using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Terminal;
-using ClustermgrSimulator;
 using Serilog.Core;
 using Serilog.Events;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Volumes;
 using ClustermgrExporter.Documents;
 

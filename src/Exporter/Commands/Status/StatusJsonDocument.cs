@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace ClustermgrExporter.Commands.Status;
 
 /// <param name="At">The timestamp of the newest cluster report.</param>

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Clustermgr.Admin;
 using Clustermgr.Admin.Disks;
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
@@ -10,15 +9,10 @@ using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
-using Clustermgr.Sources.Volumes;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Polling;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -1,10 +1,7 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Reports;
 

@@ -1,9 +1,7 @@
 using Clustermgr.Admin.Disks;
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Collection;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Volumes;
 
 namespace ClustermgrExporter.Commands.Status;

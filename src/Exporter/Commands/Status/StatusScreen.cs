@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Paging;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Terminal;
 

@@ -1,6 +1,4 @@
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Reports;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Polling.History;
-
 namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>The time and the data for one evaluation of PromQL expressions.</summary>

@@ -1,11 +1,3 @@
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling.History;
-
 namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>A PromQL function of a range vector, such as <c>last_over_time(metric[1m])</c>.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>Consecutive samples with the same value, from index First to index Last inclusive.</summary>

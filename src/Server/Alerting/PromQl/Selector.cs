@@ -1,6 +1,3 @@
-using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling.History;
-
 namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>A PromQL instant selector, such as <c>metric{label="value"} offset 1h</c>.</summary>

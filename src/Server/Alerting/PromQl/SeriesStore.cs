@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Alerting.PromQl;
 

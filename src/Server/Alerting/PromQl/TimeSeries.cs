@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace ClustermgrExporter.Alerting.PromQl;
 
 /// <summary>The samples of one series, run-length encoded.</summary>

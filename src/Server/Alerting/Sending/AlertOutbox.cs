@@ -1,6 +1,4 @@
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Alerting.Sending;
 

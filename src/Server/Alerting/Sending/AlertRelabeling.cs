@@ -1,9 +1,3 @@
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>One entry of alert_relabel_configs, with the same meaning as in Prometheus.</summary>

@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Alerting.Sending;

@@ -1,7 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Telemetry;
 

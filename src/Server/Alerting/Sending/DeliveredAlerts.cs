@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Tracks the alerts delivered to one Alertmanager address, and decides what is due there: new alerts,

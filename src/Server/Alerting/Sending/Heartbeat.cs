@@ -1,6 +1,4 @@
 using Clustermgr.Client;
-using ClustermgrExporter.Alerting.PromQl;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Alerting.Sending;
 

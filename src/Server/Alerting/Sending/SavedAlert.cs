@@ -1,6 +1,3 @@
-using System.Text.Json.Serialization;
-using ClustermgrExporter.Configuration;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <param name="Offered">Whether the alert was sent to Alertmanager.</param>

@@ -1,7 +1,5 @@
-using System.Text.Json.Serialization;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Alerting.Sending;
 

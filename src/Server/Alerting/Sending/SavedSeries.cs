@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using ClustermgrExporter.Alerting.PromQl;
 
 namespace ClustermgrExporter.Alerting.Sending;

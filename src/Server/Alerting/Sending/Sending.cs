@@ -1,6 +1,3 @@
-using System.Net.Http.Headers;
-using System.Text.Json.Nodes;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Whether the exporter sends an alert itself or leaves it to Prometheus.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>An alert that was delivered to an Alertmanager, as stored in the state file.</summary>

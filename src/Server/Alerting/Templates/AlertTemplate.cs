@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-
 namespace ClustermgrExporter.Alerting.Templates;
 
 /// <summary>An annotation or label template: a subset of Go templates, with the functions of Prometheus.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Frozen;
-
 namespace ClustermgrExporter.Alerting.Templates;
 
 internal sealed record QueryRow(IReadOnlyDictionary<string, string> Labels, double Value);

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Configuration;
-
 namespace ClustermgrExporter.Alerting.Templates;
 
 /// <summary>A Go template pipeline, such as <c>$value | humanizePercentage</c>. Each command receives the result of the

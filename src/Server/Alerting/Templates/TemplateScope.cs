@@ -1,5 +1,3 @@
-using ClustermgrExporter.Configuration;
-
 namespace ClustermgrExporter.Alerting.Templates;
 
 /// <summary>The variables of one template block. The outermost scope holds those that Prometheus predefines.</summary>

@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Client;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

@@ -1,8 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Sources.Canary;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Configuration;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

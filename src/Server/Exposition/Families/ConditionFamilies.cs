@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Documents;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 
 namespace ClustermgrExporter.Exposition.Families;

@@ -1,8 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

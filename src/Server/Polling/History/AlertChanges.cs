@@ -1,8 +1,6 @@
 using System.Collections.Frozen;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace ClustermgrExporter.Polling.History;
 
 /// <param name="Line">The original JSON line, kept so that fields from newer releases are preserved.</param>

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Client;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Canary;
 

@@ -1,6 +1,4 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Polling.History;

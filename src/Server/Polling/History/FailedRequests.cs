@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace ClustermgrExporter.Polling.History;
 
 internal sealed record FailedRequests(long Writes, long Reads);

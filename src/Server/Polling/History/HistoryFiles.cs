@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Storage;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Incidents;
-
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>One JSON line of a history file. Lines are independent, so corruption affects only its own lines.</summary>

@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using Clustermgr.Analysis.Incidents;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Polling.History;
 

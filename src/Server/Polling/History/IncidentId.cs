@@ -1,5 +1,4 @@
 using System.Numerics;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Polling.History;
 

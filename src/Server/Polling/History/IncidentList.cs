@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>The response of /api/v1/incidents, newest incident first.</summary>

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Polling.History;
 

@@ -1,13 +1,10 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Polling.History;
 

@@ -1,7 +1,4 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>The state of a cluster that survives a restart: client availability and open incidents.</summary>

@@ -1,9 +1,4 @@
 using System.Threading.RateLimiting;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Web.Access;

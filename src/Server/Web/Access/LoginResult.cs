@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Threading.RateLimiting;
-
 namespace ClustermgrExporter.Web.Access;
 
 internal enum LoginResult

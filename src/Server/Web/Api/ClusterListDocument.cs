@@ -1,6 +1,3 @@
-using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Web.Api;

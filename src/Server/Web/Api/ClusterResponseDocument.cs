@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web.Api;

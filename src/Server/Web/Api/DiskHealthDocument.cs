@@ -1,8 +1,5 @@
-using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Web.Api;

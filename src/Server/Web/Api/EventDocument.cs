@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-using Clustermgr.Analysis.Conditions;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling.History;
 

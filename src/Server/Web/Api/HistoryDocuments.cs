@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling.History;
 

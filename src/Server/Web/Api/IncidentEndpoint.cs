@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
 

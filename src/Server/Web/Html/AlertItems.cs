@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;

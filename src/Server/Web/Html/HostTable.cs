@@ -3,7 +3,6 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web.Html;

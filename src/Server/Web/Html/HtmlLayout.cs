@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Web.Html;

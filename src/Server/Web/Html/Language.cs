@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Web.Html;
 

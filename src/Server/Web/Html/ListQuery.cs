@@ -1,9 +1,3 @@
-using Clustermgr.Analysis.Paging;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web.Html;

@@ -1,12 +1,9 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Reports;

@@ -1,11 +1,4 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
-using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
-using Clustermgr.Sources.Stat;
-using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web.Html;

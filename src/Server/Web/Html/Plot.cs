@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Web.Html;

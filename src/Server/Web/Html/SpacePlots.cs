@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling.History;

@@ -1,6 +1,3 @@
-using Clustermgr.Analysis.Paging;
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>Status icons. They differ in shape as well as in colour, and always accompany a text.</summary>

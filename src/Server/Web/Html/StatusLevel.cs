@@ -1,6 +1,3 @@
-using Clustermgr.Analysis.Paging;
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Web.Html;
 
 /// <summary>The status levels of a cluster, worst first.</summary>

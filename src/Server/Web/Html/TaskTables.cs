@@ -1,7 +1,6 @@
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Web.Reports;

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Clustermgr.Formatting;
 using RazorSlices;
 

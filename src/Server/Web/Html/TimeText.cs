@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Web.Html;

@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Paging;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web.Html;

@@ -1,5 +1,4 @@
 using Clustermgr.Sources;
-using Clustermgr.Sources.Volumes;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web.Html;

@@ -1,12 +1,10 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 using ClustermgrExporter.Web.Html;
 

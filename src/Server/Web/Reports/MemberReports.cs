@@ -1,11 +1,9 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Web.Html;
 

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Disks;
-
 namespace ClustermgrExporter.Web.Reports;
 
 internal sealed record ReportDocument(

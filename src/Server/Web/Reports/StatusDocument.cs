@@ -1,9 +1,6 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
-using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Switches;
-using Clustermgr.Sources.Volumes;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling;

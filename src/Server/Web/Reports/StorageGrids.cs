@@ -1,11 +1,7 @@
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Analysis.Incidents;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Volumes;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Web.Reports;
 

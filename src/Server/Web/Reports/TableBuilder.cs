@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Web.Html;
 

@@ -4,7 +4,6 @@ using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web.Reports;

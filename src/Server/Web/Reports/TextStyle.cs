@@ -1,7 +1,3 @@
-using System.Text.Json.Serialization;
-using Clustermgr.Analysis.Paging;
-using ClustermgrExporter.Alerting;
-
 namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>Selects the colour of terminal text. Colour is never the only carrier of information.</summary>
