@@ -68,6 +68,7 @@ public sealed class QuickStartTests
         );
         var alert = Assert.Single(page.Alerts);
         Assert.Equal(("QuorumDown", "critical"), (alert.Name, alert.Labels["severity"]));
+        Assert.EndsWith("#clustermgrquorumdown", alert.Annotations["runbook_url"], StringComparison.Ordinal);
         Assert.Contains("Start clustermgr on", alert.Annotations["description"], StringComparison.Ordinal);
         Assert.StartsWith(
             "blobstore: ",
@@ -101,5 +102,31 @@ public sealed class QuickStartTests
             Assert.True(await shell.EndAsync(TimeSpan.FromMinutes(5), Ct) == 0, $"{shell}");
             return shell.Output;
         }
+    }
+
+    [Fact]
+    public async Task InitFindsMembersOnConsecutivePortsOfOneHost()
+    {
+        using var folder = new TempFolder();
+        var port = await FreePorts.FindAsync(3);
+        await using var cluster = ProgramUnderTest.Start(["simulate", $"--listen=127.0.0.1:{port}"]);
+        await Eventually.HoldsAsync(
+            ExporterProcess.Patience,
+            "the cluster listens",
+            _ => Task.FromResult(cluster.Output.Contains("Ctrl-C", StringComparison.Ordinal)),
+            () => cluster,
+            Ct
+        );
+
+        var (exit, output, _) = await ExporterProcess.RunAsync(
+            ["init", $"127.0.0.1:{port + 1}", $"--output={folder.Path}"],
+            Ct
+        );
+
+        Assert.True(exit == 0, output);
+        Assert.Matches(
+            $"(?s):{port}.*:{port + 1}.*:{port + 2}",
+            await File.ReadAllTextAsync($"{folder.Path}/exporter.yaml", Ct)
+        );
     }
 }

@@ -18,6 +18,7 @@ public sealed class ClusterAnalysis
     // Every response creates an analysis, and most are replaced unread. Each stage runs once, when it is first needed.
     private readonly Lazy<MemberAnalysis> _raft;
     private readonly Lazy<ClientAnalysis> _clients;
+    private readonly Lazy<VolumeAnalysis> _volumes;
     private readonly Lazy<ConditionAnalysis> _diagnosis;
     private readonly Lazy<ImmutableArray<Incident>> _found;
     private readonly Lazy<ImmutableArray<Incident>> _incidents;
@@ -28,7 +29,8 @@ public sealed class ClusterAnalysis
         (Snapshot, Memory, Whole) = (snapshot, memory ?? ClusterMemory.None, this);
         _raft = new(() => MemberAnalysis.Analyze(snapshot, Memory));
         _clients = new(() => AnalyzeClients(HostAnalysis.Analyze(Raft)));
-        _diagnosis = new(() => new(new VolumeAnalysis(Storage), Clients, Whole == this ? null : Whole.Diagnosis));
+        _volumes = new(() => new(Storage));
+        _diagnosis = new(() => new(Volumes, Clients, Whole == this ? null : Whole.Diagnosis));
         _found = new(() => IncidentFinder.Find(Diagnosis));
         _incidents = new(() => LeadingIncident.AddSecondFault(LeadingIncident.Hold(Diagnosis, FoundIncidents)));
         _paging = new(() => new Pager(Diagnosis, Memory.Paging).Decide(FoundIncidents));
@@ -54,7 +56,7 @@ public sealed class ClusterAnalysis
 
     public DiskAnalysis Storage => Clients.Storage;
 
-    public VolumeAnalysis Volumes => Diagnosis.Volumes;
+    public VolumeAnalysis Volumes => _volumes.Value;
 
     public ClientAnalysis Clients => _clients.Value;
 

@@ -36,5 +36,8 @@ public sealed record Message(string Key, string English, object?[] Arguments)
             Arguments = [.. Arguments, text],
         };
 
-    public override string ToString() => string.Format(CultureInfo.InvariantCulture, English, Arguments);
+    public override string ToString() =>
+        this is { English: "{0}", Arguments: [string text, ..] }
+            ? text
+            : string.Format(CultureInfo.InvariantCulture, English, Arguments);
 }

@@ -30,6 +30,7 @@ public sealed class ConditionAnalysis
                 .. DiskConditions.Find(all.Storage),
                 .. TaskConditions.Find(all.Storage),
             ];
+        Holding = [.. Conditions.Where(condition => condition.Holds)];
     }
 
     public MemberAnalysis Raft => Clients.Raft;
@@ -54,7 +55,7 @@ public sealed class ConditionAnalysis
     public bool CanDecide =>
         Snapshot.PolledOnce && !Raft.Peers.Any(peer => peer is { Active: null, Row.Active: false });
 
-    public IEnumerable<Condition> Holding => Conditions.Where(condition => condition.Holds);
+    public ImmutableArray<Condition> Holding { get; }
 
     public bool IsLeaderless => Holds(ConditionKind.QuorumLost) || Holds(ConditionKind.NoLeader);
 
@@ -73,7 +74,8 @@ public sealed class ConditionAnalysis
         Memory.Conditions.FirstOrDefault(past => past.Condition.IsSameAs(condition))?.Began ?? Snapshot.At;
 
     public bool Holds(ConditionKind kind, Subject? subject = null) =>
-        FindHolding(kind).Any(condition => subject is null || condition.Subject == subject);
+        !Holding.IsEmpty
+        && Holding.Any(condition => condition.Kind == kind && (subject is null || condition.Subject == subject));
 
     public IEnumerable<Condition> FindHolding(ConditionKind kind) => Holding.Where(condition => condition.Kind == kind);
 }

@@ -31,10 +31,14 @@ public sealed record Incident(
     public string Title { get; } = $"{Headline}";
 
     /// <summary>The cause without the impact, such as "cm-1 is hung"; null if no root cause was found.</summary>
-    public Message? Fault { get; init; }
+    public Message? Fault
+    {
+        get;
+        init => (field, What) = (value, $"{value}");
+    }
 
     /// <summary><see cref="Fault"/> in English; empty if no root cause was found.</summary>
-    public string What => $"{Fault}";
+    public string What { get; private init; } = "";
 
     public bool IsRecovery { get; init; }
 

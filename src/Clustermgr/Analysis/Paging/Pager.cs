@@ -24,7 +24,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
 
     public PageList Decide(ImmutableArray<Incident> incidents)
     {
-        var candidates = analysis.Holding.Any() ? Limit(new PageFinder(analysis, incidents, before).Find()) : [];
+        var candidates = analysis.Holding.IsEmpty ? [] : Limit(new PageFinder(analysis, incidents, before).Find());
         var timers = Advance(candidates);
         var present = candidates.ToLookup(candidate => candidate.Key);
         var areClientsRecovering = candidates.Exists(candidate => candidate.IsAftermath);

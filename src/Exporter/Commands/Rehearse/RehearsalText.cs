@@ -53,7 +53,7 @@ internal static class RehearsalText
             )
             .Add(
                 "",
-                "  The receiver's times assume the routes that the manual describes; yours may differ. Ctrl-C exits.",
+                "  The receiver's times assume the routes of docs/alerting.md; yours may differ. Ctrl-C exits.",
                 ""
             )
             .ToString();

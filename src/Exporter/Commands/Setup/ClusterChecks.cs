@@ -42,6 +42,7 @@ internal static class ClusterChecks
     private static Check CheckMembers(StatusReport report)
     {
         const string Link = "members";
+        const string Fix = "name every member: init ADDRESS ADDRESS ADDRESS, or members in the configuration";
         var snapshot = report.Analysis.Snapshot;
         var down = snapshot
             .Members.Where(member => !member.Up)
@@ -62,13 +63,17 @@ internal static class ClusterChecks
         {
             return Check.Fail(
                 Link,
-                "not all members were found: "
-                    + report.Notes.FirstOrDefault("only a leader lists them, and there is none"),
-                "name every member"
+                $"found only {Check.List([.. snapshot.Members.Select(member => member.Address)])}: "
+                    + (
+                        report.Analysis.Raft.Leader is null
+                            ? "no leader answers"
+                            : "the others do not answer on that port"
+                    ),
+                Fix
             );
         }
         return UnlistedMembers.Find(snapshot) is [_, ..] unlisted
-            ? Check.Fail(Link, $"not listed: {Check.List(unlisted)}", "name every member")
+            ? Check.Fail(Link, $"not listed: {Check.List(unlisted)}", Fix)
             : Check.Ok(Link, Check.List([.. snapshot.Members.Select(member => member.Address)]));
     }
 
@@ -109,7 +114,7 @@ internal static class ClusterChecks
             return Check.Warn(
                 Link,
                 "errors of clients are not measured",
-                "list the access services under access in the configuration"
+                "list the access services: --access for init, access in the configuration"
             );
         }
         if (requests.DescribeGap() is not { } gap)

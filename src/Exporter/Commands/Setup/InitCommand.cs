@@ -1,6 +1,8 @@
 using Clustermgr.Admin;
+using Clustermgr.Analysis;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
+using Clustermgr.Collection;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -22,7 +24,7 @@ internal static class InitCommand
         var addresses = new Argument<string[]>("ADDRESS")
         {
             Arity = ArgumentArity.ZeroOrMore,
-            Description = "Any member; all of them if their ports differ. Example: 10.0.0.1:9998",
+            Description = "Any member, or all of them with spaces between. Example: 10.0.0.1:9998",
         };
         var name = Flag.Text(
             "--cluster=NAME",
@@ -82,6 +84,19 @@ internal static class InitCommand
                 return async ct =>
                 {
                     var report = (await ClusterChecks.PollAsync(loaded, session, ct))[0];
+                    if (GuessPorts(report.Analysis, new(source.Urls[0].Text)) is [_, _, ..] urls)
+                    {
+                        var guessed = source with { Urls = urls };
+                        var all = guessed.Load(values.Environment);
+                        if (
+                            all.Config is not null
+                            && await ClusterChecks.PollAsync(all, session, ct) is [var whole]
+                            && whole.Analysis.Raft.MembersUp == urls.Length
+                        )
+                        {
+                            (source, loaded, report) = (guessed, all, whole);
+                        }
+                    }
                     foreach (var check in ClusterChecks.Run(report))
                     {
                         check.Print(session);
@@ -107,6 +122,33 @@ internal static class InitCommand
                 };
             }
         );
+    }
+
+    /// <summary>Members that share a host, as in a test cluster, usually number HTTP and raft ports alike. Empty if they
+    /// share none, or all were found.</summary>
+    private static ImmutableArray<FlagValue> GuessPorts(ClusterAnalysis analysis, Uri given)
+    {
+        if (
+            !analysis.Snapshot.Settings.Sidecar
+            || analysis.Raft.Leader is not { Reading.Raft: var raft } leader
+            || raft.Peers.DistinctBy(PeerLocator.GetHost).Count() != 1
+        )
+        {
+            return [];
+        }
+        var offset = GetPort(leader.Address) - GetPort(raft.Peers.FirstOrDefault(peer => peer.Id == raft.NodeId)?.Host);
+        return
+        [
+            .. from peer in raft.Peers
+            orderby peer.Id
+            select new FlagValue(
+                $"{given.Scheme}://{given.Host}:{GetPort(peer.Host) + offset}",
+                "ADDRESS",
+                ByFlag: true
+            ),
+        ];
+
+        static int GetPort(string? address) => int.TryParse(address?.Split(':')[^1], out var port) ? port : 0;
     }
 
     private static string ToUrl(string address, int port) =>

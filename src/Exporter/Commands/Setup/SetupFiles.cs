@@ -84,7 +84,7 @@ internal sealed record SetupFiles(
         string[] steps = IsForHelm
             ?
             [
-                $"Enter your image, label and URL in {Locate("values.yaml")}.",
+                $"Set image, commonLabels and externalUrl in {Locate("values.yaml")}.",
                 .. Secrets
                     .Take(1)
                     .Select(_ =>
