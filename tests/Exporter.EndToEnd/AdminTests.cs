@@ -45,6 +45,10 @@ public sealed class AdminTests
         using var http = WireMockServer.Start();
         http.Given(Request.Create().UsingGet().WithPath("/stat")).RespondWith(Response.Create().WithStatusCode(403));
 
+        // WireMock's first response can take longer than the command waits.
+        using var client = new HttpClient();
+        (await client.GetAsync($"{http.Url}/stat", Ct)).Dispose();
+
         var swapped = await AddAsync(http, raft);
         var right = await AddAsync(raft, http, "--force"); // --force allows a loopback address
 

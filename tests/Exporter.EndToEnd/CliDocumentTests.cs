@@ -74,7 +74,7 @@ public sealed class CliDocumentTests
             () => rehearsal,
             Ct
         );
-        Assert.Matches(@"(?m)^  ALERT +SEVERITY +FIRES +REACHES ITS RECEIVER$", rehearsal.Output);
+        Assert.Matches(@"(?m)^  ALERT +SEVERITY +FIRES ABOUT +REACHES ITS RECEIVER$", rehearsal.Output);
 
         rehearsal.Signal(PosixSignal.SIGINT);
 

@@ -43,7 +43,7 @@ public sealed class DirectAlertsTests
             Assert.Equal(["Outage"], quorum.FiringAlerts);
             var alert = quorum.Alerts[0];
             Assert.Equal(
-                ["alertname", "cluster", "datacenter", "scope", "severity"],
+                ["alertname", "cluster", "datacenter", "page", "scope", "severity"],
                 alert.Labels.Keys.Order(StringComparer.Ordinal)
             );
             Assert.Equal(

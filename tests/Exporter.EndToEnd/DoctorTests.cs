@@ -121,7 +121,13 @@ public sealed class DoctorTests
         ];
 
         await AssertFailsAsync("", arguments);
-        await AssertFailsAsync("prometheus", arguments.Except([$"--prometheus.ca-file={ca}"]));
+        using var stranger = new Certificates("CN=Another authority");
+        await AssertFailsAsync(
+            "prometheus",
+            arguments
+                .Except([$"--prometheus.ca-file={ca}"])
+                .Append($"--prometheus.ca-file={folder.Write("other.pem", stranger.AuthorityPem)}")
+        );
         await AssertFailsAsync(
             "exporter alertmanager",
             arguments.Except(["--exporter.username=oncall", "--alertmanager.username=oncall"])

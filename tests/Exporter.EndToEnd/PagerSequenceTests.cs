@@ -54,12 +54,21 @@ public sealed partial class PagerSequenceTests
         }
 
         Assert.NotEmpty(expected);
+        var received = receiver.All.Where(sent => sent.Receiver == AlertChain.Pages).ToList();
         Assert.Equal(
-            expected.Select(sent => $"{sent.Key} {sent.row[1]} {sent.row[2]}").Order(StringComparer.Ordinal),
-            receiver
-                .All.Where(sent => sent.Receiver == AlertChain.Pages)
-                .Select(sent => $"{sent.Cluster} {sent.Status} {sent.Alerts[0].Annotations["summary"]}")
-                .Order(StringComparer.Ordinal)
+            expected.Select(sent => $"{sent.Key} {sent.row[1]}").Order(StringComparer.Ordinal),
+            received.Select(sent => $"{sent.Cluster} {sent.Status}").Order(StringComparer.Ordinal)
+        );
+
+        // Alertmanager has its own order for the alerts of one notification.
+        Assert.Empty(
+            expected
+                .Select(sent => $"{sent.Key} {sent.row[1]} {sent.row[2]}")
+                .Except(
+                    from sent in received
+                    from alert in sent.Alerts
+                    select $"{sent.Cluster} {sent.Status} {alert.Annotations["summary"]}"
+                )
         );
     }
 

@@ -33,6 +33,7 @@ public sealed class RehearseTests
             {
                 ["alertname"] = "ClustermgrOutage",
                 ["cluster"] = Name,
+                ["page"] = "quorum_down",
                 ["scope"] = "cluster",
                 ["rehearsal"] = "true",
                 ["severity"] = "page",
@@ -55,7 +56,7 @@ public sealed class RehearseTests
         Assert.Equal(0, await rehearsal.EndAsync(AlertChain.Patience, Ct));
         Assert.Equal("", rehearsal.Error);
         Assert.Contains(
-            "  ALERT       SEVERITY  FIRES  REACHES ITS RECEIVER\n  QuorumLost  page      0:40",
+            "  ALERT       SEVERITY  FIRES ABOUT  REACHES ITS RECEIVER\n  QuorumLost  page      0:40",
             rehearsal.Output,
             StringComparison.Ordinal
         );

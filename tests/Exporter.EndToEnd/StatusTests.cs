@@ -29,7 +29,8 @@ public sealed class StatusTests
         Assert.Equal((0, ""), (exit, error));
         Assert.StartsWith(
             $"clustermgr: nothing wrong at the 2 members polled; the others are unknown\n  "
-                + $"writes     yes\n  leader     {cluster.Label(1)} (node 1), term 7\n",
+                + "writes     yes\n  requests   client errors are not measured: list the access services under access "
+                + $"in the configuration\n  leader     {cluster.Label(1)} (node 1), term 7\n",
             output,
             StringComparison.Ordinal
         );

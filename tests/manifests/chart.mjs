@@ -342,7 +342,7 @@ test("an exporter with the pod's arguments answers its probes and scrapes, and u
 describe("API server", () => {
   const kubectl = (args, input) => run("kubectl", ["--warnings-as-errors", ...args], input && JSON.stringify(input)).stdout;
   const operatorKinds = { ServiceMonitor: "v1", PrometheusRule: "v1", AlertmanagerConfig: "v1alpha1" };
-  const kinds = ["Deployment", "StatefulSet", "Service", "ConfigMap", "ServiceAccount", "NetworkPolicy", "PodDisruptionBudget", ...Object.keys(operatorKinds)];
+  const kinds = ["Deployment", "StatefulSet", "Service", "ConfigMap", "ServiceAccount", "Ingress", "NetworkPolicy", "PodDisruptionBudget", ...Object.keys(operatorKinds)];
   const listObjects = (namespace) =>
     JSON.parse(kubectl(["get", kinds.join(), "-n", namespace, "-l", "app.kubernetes.io/name=clustermgr-exporter", "-o", "json"])).items;
   const names = (objects) => objects.map((object) => `${object.kind}/${object.metadata.name}`).sort();

@@ -152,7 +152,10 @@ internal sealed class ClusterRegistry(
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);
         var unwatched = change
             .Removed.Select(removed => old[removed].Poller.Publication.Status)
-            .Where(last => last.Alerts.Any(alert => alert is { FiresAt: null } or { Severity: Severity.Page }))
+            .Where(last =>
+                !last.Analysis.Paging.Open.IsEmpty
+                || last.Alerts.Any(alert => alert is { FiresAt: null } or { Severity: Severity.Page })
+            )
             .ToList();
         unwatched.ForEach(LogUnwatched);
         return change with { Unwatched = [.. unwatched.Select(last => last.Snapshot.Cluster)] };
@@ -194,7 +197,12 @@ internal sealed class ClusterRegistry(
             .Warning(
                 "removed from the configuration while alerting with {Findings:l}; their alerts resolve, and nothing of "
                     + "it is known to be fixed",
-                string.Join(", ", last.Alerts.Select(alert => alert.Name).Distinct(StringComparer.Ordinal))
+                string.Join(
+                    ", ",
+                    last.Alerts.Select(alert => alert.Name)
+                        .DefaultIfEmpty("an open page")
+                        .Distinct(StringComparer.Ordinal)
+                )
             );
     }
 

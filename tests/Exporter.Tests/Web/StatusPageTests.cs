@@ -594,14 +594,18 @@ public sealed partial class StatusPageTests
         Assert.Equal(HttpStatusCode.NotModified, again.StatusCode);
     }
 
+    private const string Blocks =
+        "main|div|p|h[1-3]|section|nav|[uod]l|li|d[td]|table|caption|thead|tbody|t[rhd]|details|summary|form"
+        + "|figure|figcaption|path";
+
     private static string MainOf(string page) => Regex.Match(page, "<main.*</main>", RegexOptions.Singleline).Value;
 
-    /// <summary>Ignores white space next to a tag. A rewritten file has a line for each block.</summary>
+    /// <summary>Ignores white space that does not show. A rewritten file has a line for each block.</summary>
     private static void AssertGolden(string name, string page) =>
         GoldenFile.AssertMatches(
             $"tests/Exporter.Tests/Golden/page/{name}.html",
             Regex.Replace(MainOf(page), "</(div|p|tr|li|main)>", "$0\n"),
-            html => Regex.Replace(html, @"\s+(?=<)|(?<=>)\s+", "").Replace('\n', ' ')
+            html => Regex.Replace(Regex.Replace(html, @"\s+", " "), $" ?(</?({Blocks})\\b[^>]*>) ?", "$1")
         );
 
     private const string HostileDisks = """

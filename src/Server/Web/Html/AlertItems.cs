@@ -50,7 +50,7 @@ internal static class AlertItems
     }
 
     public static Markup? RenderCommand(string command) =>
-        command.Length == 0 ? null : Markup.From($"""<span class="next"><code>{command}</code> {CopyButton}</span>""");
+        command.Length == 0 ? null : Markup.From($""" <span class="next"><code>{command}</code> {CopyButton}</span>""");
 
     /// <summary>Builds the runbook link. The runbook page fills the cluster and the member into its commands.</summary>
     public static string Runbook(ClusterSnapshot snapshot, Alert alert)
