@@ -248,13 +248,15 @@ public sealed class StatusPageAccessTests(
     public async Task PageAndAssetsStayBelow150KilobytesAndComeFromOneOrigin()
     {
         await using var opened = await chromium.OpenAsync(three.Root);
-        var bodies = new List<Task<byte[]>>();
-        opened.Page.Response += (_, answer) => bodies.Add(answer.BodyAsync());
+
+        // A slow machine sees several refreshes, so count each URL once.
+        var bodies = new System.Collections.Concurrent.ConcurrentDictionary<string, Task<byte[]>>();
+        opened.Page.Response += (_, answer) => bodies.GetOrAdd(answer.Url, _ => answer.BodyAsync());
         await opened.GoAsync("?cluster=prod-disk");
         await Assertions.Expect(opened.Page.Locator(".sections")).ToBeVisibleAsync();
 
         var total = 0;
-        foreach (var body in bodies.ToList())
+        foreach (var body in bodies.Values)
         {
             total += (await body).Length;
         }

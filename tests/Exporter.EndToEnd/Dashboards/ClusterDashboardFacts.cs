@@ -30,7 +30,7 @@ internal static class ClusterDashboardFacts
             .Within(Healthy, 0.9, 1)
             .None(RepairOff)
             .Panel("Client requests")
-            .Within(Healthy, 5, 15, ("operation", "write"))
+            .Within(Healthy, 10, 50, ("operation", "write")) // a window of 4 s sees the requests of 10 s at once
             .None(RepairOff)
             .Panel("Failed requests")
             .Is(Healthy, 0, ("operation", "write"))
@@ -68,7 +68,7 @@ internal static class ClusterDashboardFacts
             .Is(RepairOff, 1)
             .None(Empty)
             .Query("B")
-            .Is(Healthy, 45)
+            .Is(Healthy, 48) // with three of shardnodes
             .Panel("Capacity")
             .Within(Healthy, 1e12, 1e15)
             .Query("B")

@@ -16,7 +16,7 @@ internal static class FleetFacts
             .Panel("No fault tolerance")
             .Is("", 3)
             .Panel("With broken disks")
-            .Is("", 3)
+            .Within("", 4, 5) // one repair finishes during the tests
             .Panel("Repair off with broken disks")
             .Is("", 1)
             .Panel("Nearly full")

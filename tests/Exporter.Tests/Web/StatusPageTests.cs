@@ -596,7 +596,7 @@ public sealed partial class StatusPageTests
 
     private const string Blocks =
         "main|div|p|h[1-3]|section|nav|[uod]l|li|d[td]|table|caption|thead|tbody|t[rhd]|details|summary|form"
-        + "|figure|figcaption|path";
+        + "|figure|figcaption|path|label|kbd|button";
 
     private static string MainOf(string page) => Regex.Match(page, "<main.*</main>", RegexOptions.Singleline).Value;
 
