@@ -38,6 +38,16 @@ public sealed class CompactRulesTests
         Assert.Empty(input.Evaluate(Matrix.Rules).Pages);
     }
 
+    /// <summary>A sidecar that has forgotten its peers cannot tell a lost quorum from a partition of its member.</summary>
+    [Fact]
+    public void ALostQuorumIsOnePageUntilASidecarRestartsWithoutStorage() =>
+        Assert.Equal(
+            [("QuorumDown", false, null), ("MemberFault", true, null)],
+            Play(16, "2:00 kill 2 3; 10:00 exporters restart", "beside")
+                .GetSentPages(Matrix.Compact)
+                .Select(page => (page.Alert, page.From > 600, page.To))
+        );
+
     [Fact]
     public void AFaultThatComesAndGoesOpensTwoIncidents()
     {
@@ -53,7 +63,6 @@ public sealed class CompactRulesTests
     [Theory]
     [InlineData("kill 2 3", "QuorumDown", "")]
     [InlineData("kill 2 3", "QuorumDown", "twice")]
-    [InlineData("kill 2 3", "QuorumDown", "beside")]
     [InlineData("hang 3", "MemberFault", "beside")]
     [InlineData("host z1 off", "HostsDown", "canary")]
     [InlineData("host z1 off", "HostsDown", "canary beside")]
