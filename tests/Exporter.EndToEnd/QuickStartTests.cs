@@ -110,20 +110,17 @@ public sealed class QuickStartTests
         using var folder = new TempFolder();
         var port = await FreePorts.FindAsync(3);
         await using var cluster = ProgramUnderTest.Start(["simulate", $"--listen=127.0.0.1:{port}"]);
+        string[] init = ["init", $"127.0.0.1:{port + 1}", $"--output={folder.Path}"];
+        (int Exit, string, string) last = default;
+
         await Eventually.HoldsAsync(
-            ExporterProcess.Patience,
-            "the cluster listens",
-            _ => Task.FromResult(cluster.Output.Contains("Ctrl-C", StringComparison.Ordinal)),
-            () => cluster,
+            AlertChain.Patience,
+            "the cluster has started, and init succeeds",
+            async stop => (last = await ExporterProcess.RunAsync(init, stop)).Exit == 0,
+            () => last,
             Ct
         );
 
-        var (exit, output, _) = await ExporterProcess.RunAsync(
-            ["init", $"127.0.0.1:{port + 1}", $"--output={folder.Path}"],
-            Ct
-        );
-
-        Assert.True(exit == 0, output);
         Assert.Matches(
             $"(?s):{port}.*:{port + 1}.*:{port + 2}",
             await File.ReadAllTextAsync($"{folder.Path}/exporter.yaml", Ct)

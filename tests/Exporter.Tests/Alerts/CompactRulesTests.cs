@@ -38,7 +38,7 @@ public sealed class CompactRulesTests
         Assert.Empty(input.Evaluate(Matrix.Rules).Pages);
     }
 
-    /// <summary>A sidecar that has forgotten its peers cannot tell a lost quorum from a partition of its member.</summary>
+    /// <summary>A sidecar without peers cannot tell a lost quorum from a partition of its member.</summary>
     [Fact]
     public void ALostQuorumIsOnePageUntilASidecarRestartsWithoutStorage() =>
         Assert.Equal(

@@ -10,6 +10,9 @@ public sealed class RestartedExporterTests
     /// Limits in deploy-reference.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
+        "a-follower-hangs",
+        "a-leader-hangs",
+        "a-leader-that-is-not-listed-loses-its-followers",
         "a-disk-is-slow",
         "an-access-service-reaches-no-blobnode",
         "disks-are-silent-after-the-quorum-is-back",
@@ -43,6 +46,8 @@ public sealed class RestartedExporterTests
             incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0, IsSetupMistake: false }
             // With every blobnode and a member's host gone, a restart delays HostsDown beyond the end of this incident.
             && incident.Name != "an-exporter-restarts-while-all-idcs-are-dark"
+            // A new process has never heard the slow leader, and pages as QuorumDown instead of MemberFault.
+            && incident.Name != "a-follower-is-replaced-while-the-leader-answers-too-slowly"
         );
 
     public static TheoryData<string> Direct =>

@@ -124,8 +124,8 @@ internal static class InitCommand
         );
     }
 
-    /// <summary>Members that share a host, as in a test cluster, usually number HTTP and raft ports alike. Empty if they
-    /// share none, or all were found.</summary>
+    /// <summary>Members that share a host, as in a test cluster, usually number HTTP and raft ports alike. Empty if
+    /// they share none, or all were found.</summary>
     private static ImmutableArray<FlagValue> GuessPorts(ClusterAnalysis analysis, Uri given)
     {
         if (
