@@ -45,7 +45,12 @@ public sealed class FaultPairTests
             [
                 .. from pair in all.OrderBy(_ => random.Next())
                     .Take(setting == "all" ? int.MaxValue : Sample)
-                    .Union([("idc", "quorum"), ("failed disk", "repair off"), ("hung disk", "other hung disk")])
+                    .Union([
+                        ("idc", "quorum"),
+                        ("dead member", "quorum"),
+                        ("failed disk", "repair off"),
+                        ("hung disk", "other hung disk"),
+                    ])
                 from order in new[] { pair, (pair.Item2, pair.Item1) }
                 where !Hides(order.Item1, order.Item2)
                 select (order.Item1, order.Item2, random.Next(1000)),
@@ -60,9 +65,10 @@ public sealed class FaultPairTests
         var random = new Random(seed);
         var begins = 4 + Faults[first].Minutes;
         var (restart, hasStorage) = ($"{(60 * begins) - random.Next(100)}", random.Next(2) == 0);
+        var later = At(begins, second);
         var both = Play(
             begins + Faults[second].Minutes + 3,
-            $"{At(2, first)}; {At(begins, second)}",
+            $"{At(2, first)}; {(first == "dead member" ? later.Replace("kill 1 2", "kill 1") : later)}",
             // Without a quorum, a new process cannot list the hosts that it would have to probe.
             run => run.At(first == "quorum" ? "30" : restart, () => run.Watchers[0].Restart(hasStorage))
         );

@@ -138,6 +138,8 @@ public sealed class RestartedExporterTests
         Assert.All(
             whole.Firings.Where(page =>
                 page.Severity is "page" or "critical"
+                // Each restart pauses a delay, which can move a late page beyond the end of the incident.
+                && page.From + TimeSpan.FromMinutes(2) <= whole.Firings.Max(firing => firing.To)
                 && !whole.Firings.Any(cause =>
                     cause.Alert == "Outage"
                     && cause.From <= page.From
