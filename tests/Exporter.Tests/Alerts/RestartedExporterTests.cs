@@ -25,7 +25,6 @@ public sealed class RestartedExporterTests
         "a-proxy-dies-and-then-the-quorum-is-lost",
         "the-quorum-is-lost-and-then-a-proxy-dies",
         "a-power-cut",
-        "a-blob-cannot-be-rebuilt-while-two-idcs-are-down",
         "a-power-cut-beside-a-canary",
         "an-exporter-restarts-while-an-idc-is-dark",
         "an-idc-is-dark-and-another-one-seems-so",

@@ -78,7 +78,9 @@ public sealed class ScrapeFailureTests
         whole
             .Firings.Select(firing => firing.From + (after * whole.Step))
             .Distinct()
-            .Where(at => at < incident.Length)
+            .Where(at => at >= TimeSpan.Zero && at < incident.Length)
+            // Two failures in a row would not be a single one.
+            .Where(at => !whole.Firings.Any(other => other.From + ((after + 1) * whole.Step) == at))
             .Aggregate(Input(incident), (input, at) => input.WithoutScrape((int)(at / whole.Step)));
 
     private static InputSeries Input(AlertIncident incident) =>
