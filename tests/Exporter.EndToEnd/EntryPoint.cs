@@ -1,0 +1,7 @@
+namespace ClustermgrExporter.EndToEnd;
+
+internal static class EntryPoint
+{
+    public static Task<int> Main(string[] args) =>
+        TestMain.RunAsync(args, ["--filter-trait", "Run=always"], SelfRegisteredExtensions.AddSelfRegisteredExtensions);
+}
