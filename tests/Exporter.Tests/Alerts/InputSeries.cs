@@ -229,10 +229,9 @@ internal sealed class InputSeries(TimeSpan interval)
         {
             var at = step * interval;
             var now = at.TotalSeconds;
-            var isRestart = restarts?.At.Any(restart => restart > at - interval && restart <= at) is true;
-            if (isRestart)
+            if (restarts?.At.Any(restart => restart > at - interval && restart <= at) is true)
             {
-                var saved = SaveAndLoad(evaluators.Values, restarts!.Value.Folder, now - interval.TotalSeconds);
+                var saved = SaveAndLoad(evaluators.Values, restarts.Value.Folder, now - interval.TotalSeconds);
                 times = new SampleTimes();
                 evaluators = arrange(times);
                 feed = new Feed(this, rules, (metric, labels) => evaluators[clusterOf(metric, labels)].Store);
@@ -250,13 +249,6 @@ internal sealed class InputSeries(TimeSpan interval)
             }
             var sample = times.Add(now, rules.MaxLookbackSeconds);
             feed.Add(step, sample);
-
-            // The scrape during a restart fails, but an exporter that evaluates rules always has this series.
-            foreach (var (cluster, evaluator) in evaluators.Where(entry => isRestart && entry.Key.Length > 0))
-            {
-                var labels = evaluator.InternLabels([new("cluster", cluster)]);
-                evaluator.Store.Add("clustermgr_command_info", labels, sample, 1);
-            }
             steps[at] = [];
             foreach (var evaluator in evaluators.Values)
             {
