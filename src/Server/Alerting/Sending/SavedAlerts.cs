@@ -100,6 +100,10 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
                 owner.Restore(
                     group.Select(alert => alert.Restore(owner, now, wall, GetOutage(wall))).OfType<ActiveAlert>()
                 );
+
+                // Without this series, the rules take the exporter for an old one, and raise a second Outage.
+                owner.Store.Add("clustermgr_command_info", owner.InternLabels([new("cluster", group.Key)]), sample, 1);
+
                 // Evaluate once to write the restored alerts to the ALERTS series, which some rules read.
                 owner.Evaluate(owner.CreateInstant(sample, wall), isComplete: false);
             }
