@@ -67,8 +67,7 @@ public sealed class RunningExporterTests
     {
         var time = new FakeTimeProvider();
         var registry = new ClusterRegistry(
-            (cluster, _) =>
-                cluster.Name == "b" ? throw new InvalidDataException("ca.pem is gone") : new HttpClientHandler(),
+            cluster => cluster.Name == "b" ? throw new InvalidDataException("ca.pem is gone") : new HttpClientHandler(),
             time,
             _log.Logger
         );
@@ -101,7 +100,7 @@ public sealed class RunningExporterTests
         using var folder = new TempFolder();
         var file = folder.Write("clusters.yaml", "clusters: []");
         var time = new FakeTimeProvider();
-        var registry = new ClusterRegistry((_, _) => new HttpClientHandler(), time, _log.Logger);
+        var registry = new ClusterRegistry(_ => new HttpClientHandler(), time, _log.Logger);
         ConfigResult Read(string cluster) =>
             new(Config(cluster) with { ClusterFiles = [file] }, [], []) { Reload = () => Read(cluster) };
         await using var config = new ActiveConfig(Read("old").Config!, registry, Limit, time, _log.Logger);

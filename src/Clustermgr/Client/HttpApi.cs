@@ -28,14 +28,21 @@ public static class HttpApi
             options.BaseUrl
         );
 
-    private static HttpClient CreateClient(HttpMessageHandler transport, Uri baseUrl) =>
-        new(transport, disposeHandler: false)
+    private static HttpClient CreateClient(HttpMessageHandler transport, Uri baseUrl)
+    {
+        var client = new HttpClient(transport, disposeHandler: false)
         {
             BaseAddress = baseUrl,
             Timeout = Timeout.InfiniteTimeSpan,
-            // Without no-cache, a caching proxy would keep responding for a dead member.
-            DefaultRequestHeaders = { { "User-Agent", BuildVersion.UserAgent }, { "Cache-Control", "no-cache" } },
         };
+
+        // A validated header would be copied and formatted again for each request.
+        client.DefaultRequestHeaders.TryAddWithoutValidation("User-Agent", BuildVersion.UserAgent);
+
+        // Without no-cache, a caching proxy would keep responding for a dead member.
+        client.DefaultRequestHeaders.TryAddWithoutValidation("Cache-Control", "no-cache");
+        return client;
+    }
 
     /// <summary>True for network failures. Any other exception is a bug, and must not be caught.</summary>
     public static bool IsFailure(Exception e) =>

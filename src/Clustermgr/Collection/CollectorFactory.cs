@@ -110,20 +110,16 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
             time
         );
 
-    /// <param name="idle">How long an unused connection is kept; null for the default.</param>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
-    public static HttpMessageHandler CreateTransport(
-        ClusterConfig cluster,
-        NameResolver names,
-        TimeSpan? idle = null
-    ) => MemberTransport.Create(CreateTlsOptions(cluster.Tls), names, cluster.Proxy, idle);
+    public static HttpMessageHandler CreateTransport(ClusterConfig cluster, NameResolver names) =>
+        MemberTransport.Create(CreateTlsOptions(cluster.Tls), names, cluster.Proxy);
 
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public static HttpMessageHandler CreateCanaryTransport(CanaryConfig canary, NameResolver names)
     {
         var connections = ClustermgrTransport.Create(CreateTlsOptions(canary.Tls), names, canary.Proxy);
         // Close idle connections quickly, so that each canary run opens a new connection as a new client would.
-        connections.PooledConnectionIdleTimeout = MemberTransport.ShortIdleTimeout;
+        connections.PooledConnectionIdleTimeout = TimeSpan.FromSeconds(2);
         return HttpProxy.AddLogin(canary.Proxy, new CertificateExpiry(connections));
     }
 

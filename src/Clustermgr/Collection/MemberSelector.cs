@@ -41,7 +41,7 @@ public static class MemberSelector
     private static int Rank(ClusterAnalysis analysis, int member)
     {
         var record = analysis.Snapshot.Members[member];
-        return ReferenceEquals(record, analysis.Raft.Leader) ? Leader
+        return ReferenceEquals(record, Leadership.FindLeader(analysis.Snapshot)) ? Leader
             : Leadership.NamesCurrentLeader(analysis.Snapshot, record) ? Following
             : Partitioned;
     }

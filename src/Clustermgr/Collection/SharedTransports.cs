@@ -5,13 +5,8 @@ using Clustermgr.Configuration;
 namespace Clustermgr.Collection;
 
 /// <summary>Shares connection pools among clusters that have the same TLS and proxy settings.</summary>
-/// <param name="shortIdle">The idle timeout of connections that are closed between polls; default: 2 s.</param>
-public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = null)
+public sealed class SharedTransports(NameResolver names)
 {
-    /// <summary>If the poll interval is at least this long, plain HTTP connections are closed between polls.</summary>
-    private static readonly TimeSpan LongInterval = TimeSpan.FromSeconds(10);
-
-    private readonly TimeSpan _shortIdle = shortIdle ?? MemberTransport.ShortIdleTimeout;
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<PoolKey, SharedPool> _shared = [];
 
@@ -19,24 +14,16 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
 
     /// <summary>Returns a lease on a shared pool. Disposing the last lease closes the pool.</summary>
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
-    public HttpMessageHandler Acquire(ClusterConfig cluster, ExporterConfig config)
+    public HttpMessageHandler Acquire(ClusterConfig cluster)
     {
-        var idle = GetIdleTimeout(cluster, config);
         lock (_gate)
         {
-            var key = new PoolKey(cluster.Tls, cluster.Proxy, idle);
-            var shared = _shared.GetOrAdd(key, _ => new(CollectorFactory.CreateTransport(cluster, names, idle)));
+            var key = new PoolKey(cluster.Tls, cluster.Proxy);
+            var shared = _shared.GetOrAdd(key, _ => new(CollectorFactory.CreateTransport(cluster, names)));
             shared.Users++;
             return new Lease(this, key, shared);
         }
     }
-
-    /// <summary>With a long poll interval, reconnecting is cheaper than keeping a socket and two buffers per member.
-    /// TLS connections keep the default timeout (null), because handshakes are expensive.</summary>
-    private TimeSpan? GetIdleTimeout(ClusterConfig cluster, ExporterConfig config) =>
-        config.PollInterval >= LongInterval && cluster.Members.All(member => member.Url.Scheme == Uri.UriSchemeHttp)
-            ? _shortIdle
-            : null;
 
     private void Release(PoolKey key, SharedPool shared)
     {
@@ -51,7 +38,7 @@ public sealed class SharedTransports(NameResolver names, TimeSpan? shortIdle = n
         shared.Connections.Dispose();
     }
 
-    private sealed record PoolKey(TlsConfig? Tls, HttpProxy? Proxy, TimeSpan? Idle);
+    private sealed record PoolKey(TlsConfig? Tls, HttpProxy? Proxy);
 
     private sealed class SharedPool(HttpMessageHandler connections)
     {

@@ -50,7 +50,7 @@ public sealed class SwitchCollector(ClusterCollector cluster)
         var unset = snapshot
             .Switches.Where(entry =>
                 TaskSwitches.IsKnownUnset(entry, snapshot.Scheduler, cluster.Clock.Now)
-                && !cluster.State.Analysis.Diagnosis.Holding.Any(condition => condition.Subject.Task == entry.Key)
+                && !cluster.State.Analysis.Memory.Conditions.Any(past => past.Condition.Subject.Task == entry.Key)
             )
             .Select(entry => entry.Key);
         IReadOnlyCollection<string> remaining = [.. TaskSwitches.Keys.Except(_skipped).Except(unset)];

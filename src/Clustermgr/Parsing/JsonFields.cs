@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Parsing;
@@ -8,6 +9,9 @@ namespace Clustermgr.Parsing;
 internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
 {
     private const int MaxTrackedFields = 64;
+
+    /// <summary>Each lookup visits all fields, and the length rules out most. It is null for an escaped name.</summary>
+    private readonly (JsonProperty Field, int? Length)[] _fields = ListFields(json);
 
     /// <summary>A bit mask of the fields that have been read, by their position in the object.</summary>
     private ulong _read;
@@ -131,14 +135,12 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         {
             return result;
         }
-        var position = 0;
-        foreach (var field in json.EnumerateObject())
+        for (var position = 0; position < Math.Min(_fields.Length, MaxTrackedFields); position++)
         {
-            if (position < MaxTrackedFields && (_read >> position & 1) == 0)
+            if ((_read >> position & 1) == 0)
             {
-                log.AddUnknown(path, field.Name);
+                log.AddUnknown(path, _fields[position].Field.Name);
             }
-            position++;
         }
         return result;
     }
@@ -152,10 +154,10 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
     )
     {
         JsonElement? found = null;
-        var position = 0;
-        foreach (var field in json.EnumerateObject())
+        for (var position = 0; position < _fields.Length; position++)
         {
-            if (field.NameEquals(name) || (!camel.IsEmpty && field.NameEquals(camel)))
+            var (field, length) = _fields[position];
+            if (IsNamed(field, length, name) || (!camel.IsEmpty && IsNamed(field, length, camel)))
             {
                 if (found is not null)
                 {
@@ -164,7 +166,6 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
                 found = field.Value;
                 _read |= position < MaxTrackedFields ? 1UL << position : 0;
             }
-            position++;
         }
         var allowed = Absent.Anywhere | (log.Dialect == Dialect.SnakeCase ? Absent.WhenZero : Absent.InReleases);
         if (found is null ? (absent & allowed) == 0 : kind is not null && kind != found.Value.ValueKind)
@@ -174,6 +175,20 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         }
         return found;
     }
+
+    private static (JsonProperty, int?)[] ListFields(JsonElement json)
+    {
+        var (fields, position) = (new (JsonProperty, int?)[json.GetPropertyCount()], 0);
+        foreach (var field in json.EnumerateObject())
+        {
+            var name = JsonMarshal.GetRawUtf8PropertyName(field);
+            fields[position++] = (field, name.Contains((byte)'\\') ? null : name.Length);
+        }
+        return fields;
+    }
+
+    private static bool IsNamed(JsonProperty field, int? length, ReadOnlySpan<byte> name) =>
+        (length ?? name.Length) == name.Length && field.NameEquals(name);
 
     private bool IsZero(Absent absent) => absent.HasFlag(Absent.WhenZero) && log.Dialect == Dialect.SnakeCase;
 

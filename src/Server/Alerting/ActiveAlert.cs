@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Alerting;
 /// <summary>The state of a pending or firing alert. Times of type double are monotonic seconds.</summary>
 internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 {
-    /// <summary>Texts are rendered again after this time, because a sample may have left a query's range.</summary>
+    /// <summary>Texts that query a range are rendered again after this time: a sample may have left it.</summary>
     private const double MaxTextAgeSeconds = 60;
 
     public Rule Rule { get; set; } = rule;
@@ -74,7 +74,7 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
 
     private bool AreTextsCurrent(Instant at, AlertTemplateGlobals site) =>
         Texts!.Inputs is not null
-        && at.MonotonicSeconds - _renderedAt < MaxTextAgeSeconds
+        && (!Texts.HasRange || at.MonotonicSeconds - _renderedAt < MaxTextAgeSeconds)
         && _inputHash == HashInputs(at, site);
 
     private int HashInputs(Instant at, AlertTemplateGlobals site)

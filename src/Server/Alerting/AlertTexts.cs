@@ -22,6 +22,9 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     /// <summary>The metrics that the templates queried; null if the texts can change while these do not.</summary>
     public string[]? Inputs { get; private init; }
 
+    /// <summary>Whether a template queried a range of samples.</summary>
+    public bool HasRange { get; private init; }
+
     public string? Failure { get; private init; }
 
     public string Summary => Find("summary") ?? Sentence;
@@ -71,6 +74,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             Command = command is null ? "" : Render(command, quoted),
             Failure = context.Failure,
             IncidentTitle = title,
+            HasRange = parts.Exists(part => part is RangeExpression),
             Inputs = parts.Exists(part =>
                 part is TimeExpression or RangeExpression { NeedsHistory: true } or Selector { OffsetSeconds: > 0 }
             )

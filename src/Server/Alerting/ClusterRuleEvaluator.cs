@@ -215,18 +215,22 @@ internal sealed class ClusterRuleEvaluator(
     }
 
     /// <summary>Returns the shared label set for these labels, ignoring those with empty values.</summary>
-    /// <param name="labels">The array is sorted in place and may be retained.</param>
-    public LabelSet InternLabels(KeyValuePair<string, string>[] labels)
+    /// <param name="labels">Overwritten, to save an allocation for each sample.</param>
+    public LabelSet InternLabels(Span<KeyValuePair<string, string>> labels)
     {
-        if (Array.Exists(labels, static label => label.Value.Length == 0))
+        var count = 0;
+        foreach (var label in labels)
         {
-            labels = Array.FindAll(labels, static label => label.Value.Length > 0);
+            if (label.Value.Length > 0)
+            {
+                labels[count++] = label;
+            }
         }
-        Array.Sort(labels, static (x, y) => string.CompareOrdinal(x.Key, y.Key));
-        return Store.Labels.Intern(labels);
+        labels[..count].Sort(static (x, y) => string.CompareOrdinal(x.Key, y.Key));
+        return Store.Labels.Intern(labels[..count]);
     }
 
-    private void Add(string metric, KeyValuePair<string, string>[] labels, int sample, double value)
+    private void Add(string metric, Span<KeyValuePair<string, string>> labels, int sample, double value)
     {
         var set = InternLabels(labels);
         if (_readers.UsesSeries(metric, set))

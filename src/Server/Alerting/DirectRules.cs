@@ -50,7 +50,13 @@ internal static class DirectRules
     public static string ReadShippedText() => Assets.ReadText(ShippedFile);
 
     public static AlertRules SelectClusterRules(AlertRules rules) =>
-        rules.Where(rule => IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule));
+        rules.Where(rule =>
+            IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule) && IsUsed(rule, rules.All)
+        );
+
+    /// <summary>False for a series that is recorded only for dashboards, which cannot query the exporter.</summary>
+    private static bool IsUsed(Rule rule, ImmutableArray<Rule> all) =>
+        rule.IsAlert || all.Any(other => other.MayRead(rule.Name));
 
     /// <summary>Whether the rule compares voters with sidecars; only Prometheus sees all sidecars.</summary>
     private static bool CountsSidecars(Rule rule) =>

@@ -38,6 +38,11 @@ internal sealed record Rule(
         && Name == name
         && Labels.All(expected => IsTemplate(expected.Value) || (label(expected.Key) ?? "") == expected.Value);
 
+    /// <summary>Whether the expression reads this metric, or a template may query it.</summary>
+    public bool MayRead(string metric) =>
+        Metrics.Contains(metric)
+        || Annotations.Concat(LabelTemplates).Any(text => text.Value.Text.Contains(metric, StringComparison.Ordinal));
+
     public override int GetHashCode() => Expression.GetHashCode();
 
     public static bool IsTemplate(string value) => value.Contains("{{", StringComparison.Ordinal);

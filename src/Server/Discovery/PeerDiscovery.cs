@@ -107,7 +107,7 @@ internal sealed class PeerDiscovery(
         CancellationToken ct
     )
     {
-        using var connections = registry.Connect(cluster, config);
+        using var connections = registry.Connect(cluster);
         var (analysis, own) = (poller.Publication.Analysis, cluster.Members[0]);
         var known = GetKnown(own);
         var member = analysis.Snapshot.Members.First(candidate => candidate.Name == own.Name);

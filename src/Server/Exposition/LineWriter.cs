@@ -1,16 +1,18 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Exposition;
 
-/// <param name="labels">All labels of the sample, including "cluster", in the order of the family.</param>
-internal delegate void SampleObserver(string metric, KeyValuePair<string, string>[] labels, double value);
+/// <param name="labels">All labels of the sample, including "cluster", in a buffer that the observer may change.</param>
+internal delegate void SampleObserver(string metric, Span<KeyValuePair<string, string>> labels, double value);
 
 /// <summary>Renders sample lines into a reusable buffer, one metric family at a time.</summary>
 /// <param name="observer">If set, samples are passed to the observer instead of being rendered.</param>
 internal sealed class LineWriter(string? cluster = null, SampleObserver? observer = null)
 {
     private readonly ArrayBufferWriter<byte> _lines = new();
+    private readonly List<KeyValuePair<string, string>> _pairs = [];
     private Family? _family;
 
     /// <summary>The value of the "cluster" label. Null for the exporter's own metrics, which lack that label.</summary>
@@ -51,12 +53,12 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
         }
         if (observer is not null)
         {
-            var pairs = new KeyValuePair<string, string>[family.Labels.Length];
-            for (var i = 0; i < pairs.Length; i++)
+            _pairs.Clear();
+            for (var i = 0; i < family.Labels.Length; i++)
             {
-                pairs[i] = new(family.Labels[i], i < first ? Cluster! : labels[i - first]);
+                _pairs.Add(new(family.Labels[i], i < first ? Cluster! : labels[i - first]));
             }
-            observer(family.Name, pairs, value.ToDouble());
+            observer(family.Name, CollectionsMarshal.AsSpan(_pairs), value.ToDouble());
             return;
         }
         for (var i = 0; i < family.Labels.Length; i++)

@@ -15,7 +15,7 @@ namespace ClustermgrExporter.Polling;
 /// <param name="transport">Creates a cluster's HTTP handler, which the registry disposes with the poller.</param>
 /// <param name="canaryTransport">Creates the HTTP handler of a canary; null to run no canaries.</param>
 internal sealed class ClusterRegistry(
-    Func<ClusterConfig, ExporterConfig, HttpMessageHandler> transport,
+    Func<ClusterConfig, HttpMessageHandler> transport,
     TimeProvider time,
     ILogger log,
     RequestObserver? requestObserver = null,
@@ -27,7 +27,7 @@ internal sealed class ClusterRegistry(
     private static readonly TimeSpan MemberSpacing = TimeSpan.FromMilliseconds(5);
 
     /// <summary>In a large fleet, poll start times are rounded to this step to reduce timer wake-ups.</summary>
-    private static readonly TimeSpan PhaseStep = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PhaseStep = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Fewer unreachable clusters than this may just share a rack, so the exporter's network is not
     /// blamed.</summary>
@@ -122,7 +122,7 @@ internal sealed class ClusterRegistry(
             )
             .Select(cluster => cluster.Name)
             .ToHashSet(StringComparer.Ordinal);
-        var transports = CreateTransports(config, config.Clusters.Where(cluster => !kept.Contains(cluster.Name)));
+        var transports = CreateTransports(config.Clusters.Where(cluster => !kept.Contains(cluster.Name)));
         var members = config.Clusters.Sum(cluster => cluster.Members.Length);
         var spread = TimeSpan.FromTicks(Math.Min(config.PollInterval.Ticks, MemberSpacing.Ticks * members));
         // Stop the old pollers before their replacements copy their state, so that no response is applied twice.
@@ -162,13 +162,13 @@ internal sealed class ClusterRegistry(
     }
 
     /// <summary>Creates an HTTP handler for requests outside the regular polls. The caller disposes it.</summary>
-    public HttpMessageHandler Connect(ClusterConfig cluster, ExporterConfig config) => transport(cluster, config);
+    public HttpMessageHandler Connect(ClusterConfig cluster) => transport(cluster);
 
     public Task StopAsync() => Task.WhenAll(_pollers.Values.Select(polled => polled.StopAsync()));
 
     /// <summary>Creates all HTTP handlers or none, so that an unreadable certificate rejects the whole
     /// reload.</summary>
-    private Dictionary<string, Transports> CreateTransports(ExporterConfig config, IEnumerable<ClusterConfig> clusters)
+    private Dictionary<string, Transports> CreateTransports(IEnumerable<ClusterConfig> clusters)
     {
         var created = new Dictionary<string, Transports>(StringComparer.Ordinal);
         try
@@ -176,7 +176,7 @@ internal sealed class ClusterRegistry(
             foreach (var cluster in clusters)
             {
                 var canary = cluster.Canary is { } wanted ? canaryTransport?.Invoke(wanted) : null;
-                created.Add(cluster.Name, new(transport(cluster, config), canary));
+                created.Add(cluster.Name, new(transport(cluster), canary));
             }
             return created;
         }
@@ -270,7 +270,7 @@ internal sealed class ClusterRegistry(
     {
         var hash = Encoding.UTF8.GetBytes(cluster).Aggregate(uint.MaxValue, BitOperations.Crc32C);
         var offset = spread * (hash / (uint.MaxValue + 1.0));
-        return spread > PhaseStep * 10
+        return spread > PhaseStep * 4
             ? new PollPhase(since, PhaseStep * Math.Floor(offset / PhaseStep), PhaseStep)
             : new PollPhase(since, offset, TimeSpan.Zero);
     }

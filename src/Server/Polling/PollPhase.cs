@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Polling;
 
 /// <summary>The timing of one cluster's polls, as an offset from a start time shared by all clusters.</summary>
-/// <param name="Step">The granularity of poll times; zero for no rounding. With 1,000 clusters about 20 members share a
+/// <param name="Step">The granularity of poll times; zero for no rounding. In a large fleet at least 50 members share a
 /// step, so their timers and responses cause one wake-up instead of many.</param>
 internal sealed record PollPhase(long Since, TimeSpan Offset, TimeSpan Step)
 {

@@ -194,10 +194,19 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         }
 
         var (analysis, age) = (Analysis, Snapshot.At - blobnodes.ReadAt);
-        var predatesFault = analysis
-            .Diagnosis.FindHolding(ConditionKind.DisksSilent)
-            .Concat(analysis.Diagnosis.FindHolding(ConditionKind.ClientsCannotWrite))
-            .Any(condition => blobnodes.ReadAt < analysis.Diagnosis.GetBegin(condition));
+
+        // This runs in the middle of a round. Only a cluster with a fault pays for deciding all conditions twice.
+        var hasFault =
+            analysis.Clients.Writes?.IsLasting is true
+            || DiskFacts
+                .Idcs(analysis.Storage.Statistics)
+                .Any(row => analysis.Storage.CountExpired(row.Type, row.Idc) > 0);
+        var predatesFault =
+            hasFault
+            && analysis
+                .Diagnosis.FindHolding(ConditionKind.DisksSilent)
+                .Concat(analysis.Diagnosis.FindHolding(ConditionKind.ClientsCannotWrite))
+                .Any(condition => blobnodes.ReadAt < analysis.Diagnosis.GetBegin(condition));
         var mayHaveReturned = analysis.Services.Hosts.Unhealthy.Any(host =>
             host is { Liveness: Liveness.Running or Liveness.Unknown, ExpiredSince: not null }
         );

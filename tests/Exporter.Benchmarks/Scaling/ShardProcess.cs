@@ -35,8 +35,7 @@ internal static partial class ShardProcess
             () => ProcessReading.Read()
         );
         var registry = new ClusterRegistry(
-            (cluster, settings) =>
-                cluster.Members[0].Url.IsLoopback ? sockets.Acquire(cluster, settings) : new SharedHandler(canned),
+            cluster => cluster.Members[0].Url.IsLoopback ? sockets.Acquire(cluster) : new SharedHandler(canned),
             TimeProvider.System,
             Serilog.Core.Logger.None,
             telemetry.RecordRequest

@@ -23,7 +23,7 @@ public sealed class RuleMonitorTests : IDisposable
             }
         });
         var config = new ExporterConfig { Clusters = [] };
-        var registry = new ClusterRegistry((_, _) => new HttpClientHandler(), _time, _log.Logger);
+        var registry = new ClusterRegistry(_ => new HttpClientHandler(), _time, _log.Logger);
         var telemetry = new ExporterTelemetry(ReadConfig, () => null);
         using var monitor = new RuleMonitor(
             config,

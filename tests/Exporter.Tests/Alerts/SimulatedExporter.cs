@@ -170,15 +170,14 @@ internal sealed class SimulatedExporter
     {
         var log = new LoggerConfiguration().CreateLogger();
         var registry = new ClusterRegistry(
-            (_, _) =>
-                new RequestRecorder(_members())
-                {
-                    IsRecording = false,
-                    Intercept = (request, _) =>
-                        request.RequestUri!.Authority == Unreachable
-                            ? throw new HttpRequestException("", new SocketException((int)SocketError.HostUnreachable))
-                            : null,
-                },
+            _ => new RequestRecorder(_members())
+            {
+                IsRecording = false,
+                Intercept = (request, _) =>
+                    request.RequestUri!.Authority == Unreachable
+                        ? throw new HttpRequestException("", new SocketException((int)SocketError.HostUnreachable))
+                        : null,
+            },
             _clock,
             log,
             canaryTransport: _ => _cleanup.Wrap(_members())

@@ -293,13 +293,12 @@ public sealed class PeerDiscoveryTests : IDisposable
     )
     {
         var registry = new ClusterRegistry(
-            (_, _) =>
-                new Network(
-                    this,
-                    new SidecarHandler(_cluster, _clock, (ulong)beside),
-                    new SidecarHandler(stranger ?? _cluster, _clock, (ulong)beside),
-                    neighbour
-                ),
+            _ => new Network(
+                this,
+                new SidecarHandler(_cluster, _clock, (ulong)beside),
+                new SidecarHandler(stranger ?? _cluster, _clock, (ulong)beside),
+                neighbour
+            ),
             _clock,
             _log.Logger
         );

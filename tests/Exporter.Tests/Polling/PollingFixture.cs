@@ -15,7 +15,7 @@ internal sealed class PollingFixture
         Members = new ScriptedMembers(Clock);
         Config = new ExporterConfig { Clusters = [Cluster("prod", members)] };
         Registry = new ClusterRegistry(
-            (cluster, _) => transport?.Invoke(cluster) ?? Members,
+            cluster => transport?.Invoke(cluster) ?? Members,
             Clock,
             Log.Logger,
             canaryTransport: _ => transport?.Invoke(Config!.Clusters[0]) ?? Members

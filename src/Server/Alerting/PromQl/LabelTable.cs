@@ -1,3 +1,5 @@
+using Pairs = System.ReadOnlySpan<System.Collections.Generic.KeyValuePair<string, string>>;
+
 namespace ClustermgrExporter.Alerting.PromQl;
 
 internal sealed class LabelTable
@@ -8,12 +10,13 @@ internal sealed class LabelTable
 
     public LabelSet Empty { get; }
 
-    /// <param name="pairs">The labels, sorted by name. The table retains the array.</param>
-    public LabelSet Intern(KeyValuePair<string, string>[] pairs)
+    /// <param name="pairs">The labels, sorted by name.</param>
+    public LabelSet Intern(Pairs pairs)
     {
-        if (!_sets.TryGetValue(pairs, out var set))
+        if (!_sets.GetAlternateLookup<Pairs>().TryGetValue(pairs, out var set))
         {
-            _sets.Add(pairs, set = new LabelSet(this, pairs));
+            var kept = pairs.ToArray();
+            _sets.Add(kept, set = new LabelSet(this, kept));
         }
         return set;
     }
@@ -34,22 +37,33 @@ internal sealed class LabelTable
         }
     }
 
-    private sealed class ByContents : IEqualityComparer<KeyValuePair<string, string>[]>
+    private sealed class ByContents
+        : IEqualityComparer<KeyValuePair<string, string>[]>,
+            IAlternateEqualityComparer<Pairs, KeyValuePair<string, string>[]>
     {
-        // The default comparer of KeyValuePair uses reflection, which is slow.
-        private static readonly EqualityComparer<KeyValuePair<string, string>> PairComparer = EqualityComparer<
-            KeyValuePair<string, string>
-        >.Create((x, y) => x.Key == y.Key && x.Value == y.Value);
+        public KeyValuePair<string, string>[] Create(Pairs alternate) => alternate.ToArray();
 
         public bool Equals(KeyValuePair<string, string>[]? x, KeyValuePair<string, string>[]? y) =>
-            x.AsSpan().SequenceEqual(y, PairComparer);
+            Equals(x.AsSpan(), y!);
 
-        public int GetHashCode(KeyValuePair<string, string>[] pairs)
+        public bool Equals(Pairs alternate, KeyValuePair<string, string>[] other)
+        {
+            var isSame = alternate.Length == other.Length;
+            for (var i = 0; isSame && i < other.Length; i++)
+            {
+                isSame = alternate[i].Key == other[i].Key && alternate[i].Value == other[i].Value;
+            }
+            return isSame;
+        }
+
+        public int GetHashCode(KeyValuePair<string, string>[] obj) => GetHashCode(obj.AsSpan());
+
+        public int GetHashCode(Pairs alternate)
         {
             var hash = new HashCode();
 
             // Values tell the sets apart. Descriptions are long, and their end and length suffice.
-            foreach (var (name, value) in pairs)
+            foreach (var (name, value) in alternate)
             {
                 hash.Add((name.Length << 16) + value.Length);
                 hash.AddBytes(

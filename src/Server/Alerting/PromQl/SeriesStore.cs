@@ -79,7 +79,7 @@ internal sealed class SeriesStore(SampleTimes times, SeriesStore? others = null,
                     return series;
                 }
             }
-            Series.Add(new(labels, new(1))); // most series never change
+            Series.Add(new(labels));
             return Series[^1];
         }
 

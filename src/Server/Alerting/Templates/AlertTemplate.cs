@@ -7,9 +7,11 @@ internal sealed partial class AlertTemplate
 
     private AlertTemplate(Node[] nodes, string text)
     {
-        _nodes = nodes;
+        (_nodes, Text) = (nodes, text);
         Metrics = [.. MetricName.Matches(text).Select(name => name.Value)];
     }
+
+    public string Text { get; }
 
     /// <summary>The metric names that occur in the template, which its queries may read.</summary>
     public ImmutableArray<string> Metrics { get; }

@@ -98,7 +98,7 @@ public sealed class RehearsedRulesTests
     private ClusterRegistry Started(SimulatedCluster cluster)
     {
         var registry = new ClusterRegistry(
-            (_, _) => new SimulatorHandler([cluster], _clock),
+            _ => new SimulatorHandler([cluster], _clock),
             _clock,
             Serilog.Core.Logger.None
         );
