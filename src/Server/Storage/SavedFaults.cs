@@ -1,5 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
@@ -16,7 +17,8 @@ internal sealed record SavedFaults(
     ImmutableDictionary<ulong, TimeSpan> Hangs,
     ImmutableArray<Page> Pages,
     ImmutableArray<PageTimer> Timers,
-    ServicePlace[]? Reached = null
+    ServicePlace[]? Reached = null,
+    MemberFault? MemberFault = null
 )
 {
     public static SavedFaults From(ClusterAnalysis analysis)
@@ -52,7 +54,8 @@ internal sealed record SavedFaults(
                 .. snapshot
                     .Hosts.Reached.Select(place => new ServicePlace(place.Service, place.Idc))
                     .Union(snapshot.ReachedEarlier),
-            ]
+            ],
+            memory.MemberFault is { } fault ? fault with { LastSeen = snapshot.ToWallClock(fault.LastSeen) } : null
         );
     }
 
@@ -77,6 +80,7 @@ internal sealed record SavedFaults(
             new()
             {
                 Paging = new(Pages, Timers),
+                MemberFault = MemberFault?.LastSeen <= start.Snapshot.At ? MemberFault : null,
                 HungDisks = Hangs.ToImmutableDictionary(
                     hang => hang.Key,
                     hang => (start.Snapshot.At - hang.Value, start.Snapshot.At)

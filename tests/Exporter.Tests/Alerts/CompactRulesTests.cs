@@ -95,6 +95,20 @@ public sealed class CompactRulesTests
         );
     }
 
+    /// <summary>The new process finds the disks healthy before its canary has shown that clients can write.</summary>
+    [Fact]
+    public void APageThatCannotBeConfirmedAfterARestartDoesNotResolveAndFireAgain()
+    {
+        var input = Play(
+            9,
+            "2:00 io 1 hung; 2:00 io 9 hung; 4:00 io 1 none; 4:00 io 9 none",
+            "canary hosts=4 disks=1",
+            run => run.At("5:15", () => run.Watchers[0].Restart(hasStorage: true))
+        );
+
+        Assert.Equal(["1", "9"], input.Evaluate(Matrix.Compact).Pages.Select(page => page.GetLabel("disk_id")));
+    }
+
     [Fact]
     public void AProvenRepairDoesNotPageAgainAfterARestartWithStorage() =>
         Assert.Single(

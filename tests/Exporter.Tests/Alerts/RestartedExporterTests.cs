@@ -6,33 +6,42 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// resolve or fire again.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Incidents in which a restart loses no page, but moves alerts, or starts a ticket's delay again. See
-    /// Limits in deploy-reference.md.</summary>
+    /// <summary>Incidents in which a restart moves pages, because the new process must measure again. Each of their
+    /// pages must still fire. See Limits in deploy-reference.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
-        "a-follower-hangs",
-        "a-leader-hangs",
-        "a-leader-that-is-not-listed-loses-its-followers",
-        "a-disk-is-slow",
-        "an-access-service-reaches-no-blobnode",
-        "disks-are-silent-after-the-quorum-is-back",
-        "no-client-can-write-after-the-quorum-is-back",
-        "writes-fail-soon-after-a-disk-paged-as-hung",
-        "the-access-service-is-dead-beside-a-read-only-member",
+        "a-listed-access-service-dies",
         "a-partitioned-member-is-stopped-for-over-an-hour",
-        "a-proxy-dies-and-then-a-disk-hangs",
-        "scenario-disk-slow",
-        "a-proxy-dies-and-then-the-quorum-is-lost",
-        "the-quorum-is-lost-and-then-a-proxy-dies",
         "a-power-cut",
         "a-power-cut-beside-a-canary",
-        "an-exporter-restarts-while-an-idc-is-dark",
-        "an-idc-is-dark-and-another-one-seems-so",
+        "a-proxy-dies-and-then-a-disk-hangs",
+        "a-proxy-dies-and-then-the-quorum-is-lost",
         "a-proxy-hangs",
-        "blobnodes-accept-no-connections",
+        "an-access-service-reaches-no-blobnode",
+        "an-exporter-restarts-while-an-idc-is-dark",
+        "clients-cannot-write-soon-after-a-lost-leader",
+        "the-access-service-is-dead-beside-a-read-only-member",
+        "the-quorum-is-lost-and-then-a-proxy-dies",
         "the-scheduler-that-leads-hangs",
+        "writes-fail-soon-after-a-disk-paged-as-hung",
+    ];
+
+    /// <summary>Incidents in which a restart starts the timers of a ticket again, and changes no page.</summary>
+    private static readonly ImmutableArray<string> MoveOnlyTickets =
+    [
+        "a-disk-is-slow",
+        "a-file-system-is-damaged",
+        "access-names-a-load-balancer",
+        "an-exporter-restarts-while-all-idcs-are-dark",
+        "an-idc-is-dark-and-another-one-seems-so",
+        "blobnodes-accept-no-connections",
+        "scenario-disk-slow",
+        "the-queues-of-repairs-and-drops-grow",
         "the-scheduler-that-leads-dies-and-then-the-other",
     ];
+
+    /// <summary>A new process has never heard the slow leader, so QuorumDown replaces MemberFault.</summary>
+    private const string PagesUnderAnotherName = "a-follower-is-replaced-while-the-leader-answers-too-slowly";
 
     /// <summary>Caches simulations, because both tests use the same restart times for an incident with only one
     /// alert.</summary>
@@ -43,10 +52,6 @@ public sealed class RestartedExporterTests
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
             incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0, IsSetupMistake: false }
-            // With every blobnode and a member's host gone, a restart delays HostsDown beyond the end of this incident.
-            && incident.Name != "an-exporter-restarts-while-all-idcs-are-dark"
-            // A new process has never heard the slow leader, and pages as QuorumDown instead of MemberFault.
-            && incident.Name != "a-follower-is-replaced-while-the-leader-answers-too-slowly"
         );
 
     public static TheoryData<string> Direct =>
@@ -61,8 +66,13 @@ public sealed class RestartedExporterTests
 
         var restarted = Restarted(incident, whole);
 
-        AssertNoPageIsLost(Matrix.Alone(incident).Evaluate(Matrix.Compact), restarted.Evaluate(Matrix.Compact));
-        AssertSame(name, whole, restarted.Beside(Matrix.Well(incident)).Evaluate(Matrix.Rules));
+        AssertNoPageIsLost(name, Matrix.Alone(incident).Evaluate(Matrix.Compact), restarted.Evaluate(Matrix.Compact));
+        AssertSame(
+            name,
+            whole,
+            restarted.Beside(Matrix.Well(incident)).Evaluate(Matrix.Rules),
+            GetRestarts(incident, whole)
+        );
     }
 
     /// <summary>Here the exporter evaluates the rules instead of Prometheus, and restores alerts from its state
@@ -75,18 +85,13 @@ public sealed class RestartedExporterTests
         var whole = Matrix.Timeline(incident);
         foreach (var alert in whole.Alerts)
         {
-            // Skip this alert: its restart would erase the hour of history that RepairQueueGrows compares against.
-            if (alert == "AnotherDiskBroken" && whole.Alerts.Contains("RepairQueueGrows"))
-            {
-                continue;
-            }
             var own = whole.Only(new HashSet<string> { alert });
             using var folder = new TempFolder();
 
             var restarted = Restarted(incident, own)
                 .EvaluateApart(Matrix.Rules, (GetRestarts(incident, own).ToHashSet(), folder.Path));
 
-            AssertSame(name, whole, restarted);
+            AssertSame(name, whole, restarted, GetRestarts(incident, own));
         }
     }
 
@@ -131,7 +136,7 @@ public sealed class RestartedExporterTests
 
     /// <summary>Asserts that each page that no Outage inhibits still fires with its labels. Measuring again, or waiting
     /// for clustermgr's next refresh, may move its start and its end by some minutes.</summary>
-    private static void AssertNoPageIsLost(AlertTimeline whole, AlertTimeline restarted)
+    private static void AssertNoPageIsLost(string name, AlertTimeline whole, AlertTimeline restarted)
     {
         var shift = TimeSpan.FromMinutes(3) + (4 * whole.Step);
         Assert.All(
@@ -148,7 +153,11 @@ public sealed class RestartedExporterTests
             page =>
                 Assert.True(
                     restarted.Firings.Any(other =>
-                        (other.Alert, other.Labels) == (page.Alert, page.Labels)
+                        (
+                            name == PagesUnderAnotherName
+                                ? other.Severity == page.Severity
+                                : (other.Alert, other.Labels) == (page.Alert, page.Labels)
+                        )
                         && other.From <= page.From + shift
                         && other.To >= page.To - Thresholds.StatisticsRefreshDelay - (2 * whole.Step)
                     ),
@@ -158,14 +167,33 @@ public sealed class RestartedExporterTests
     }
 
     /// <summary>Asserts that the same alerts fire after the restart, equally often and for about as long.</summary>
-    private static void AssertSame(string name, AlertTimeline whole, AlertTimeline restarted)
+    private static void AssertSame(
+        string name,
+        AlertTimeline whole,
+        AlertTimeline restarted,
+        IEnumerable<TimeSpan> restarts
+    )
     {
-        if (NeedEarlierProbes.Contains(name))
+        Assert.Empty(restarted.Alerts.Except(whole.Alerts).Except([Incidents.Named(name).JustBelow]));
+        if (NeedEarlierProbes.Contains(name) || name == PagesUnderAnotherName)
         {
-            AssertNoPageIsLost(whole, restarted);
-            Assert.Empty(restarted.Alerts.Except(whole.Alerts));
+            AssertNoPageIsLost(name, whole, restarted);
             return;
         }
+        if (MoveOnlyTickets.Contains(name))
+        {
+            (whole, restarted) = (
+                whole with
+                {
+                    Firings = [.. whole.Pages],
+                },
+                restarted with
+                {
+                    Firings = [.. restarted.Pages],
+                }
+            );
+        }
+
         // A restart shifts the polls that run every five minutes, so an alert may resolve that much later.
         var late = whole.Step + TimeSpan.FromMinutes(5);
         Assert.True(
@@ -179,14 +207,18 @@ public sealed class RestartedExporterTests
                         && other.To >= firing.To - (firing.Alert == "DiskBroken" ? 2 * whole.Step : whole.Step)
                         // The restart may reset the keep_firing_for timer.
                         && other.To
-                            <= firing.To
+                            <= GetLatestEnd(firing)
                                 + late
                                 + Rules.Shipped.All.First(rule => rule.Name == firing.Alert).KeepFiringFor
-                                // A restarted exporter observes the progress of a repair for 15 minutes again.
-                                + TimeSpan.FromMinutes(firing.Alert == "DiskBroken" ? 15 : 0)
                     )
                 ),
             $"\n{whole}became\n{restarted}"
         );
+
+        // After a restart, the exporter observes a repair for at least 15 minutes again, until a unit moves.
+        TimeSpan GetLatestEnd(Firing firing) =>
+            firing.Alert == "DiskBroken"
+                ? restarts.Append(firing.From).Max() + (firing.To - firing.From) + TimeSpan.FromMinutes(15)
+                : firing.To;
     }
 }

@@ -68,11 +68,15 @@ public sealed record ClientAnalysis(
         );
     }
 
-    /// <summary>Whether all blobnodes are up again while members still count some disks as expired.</summary>
-    private static bool AreHostsRecovering(DiskAnalysis storage) =>
+    /// <summary>Whether all blobnodes are up again while the statistics of members still say otherwise.</summary>
+    private static bool AreHostsRecovering(DiskAnalysis storage, ClientAnswer answer) =>
         !storage.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode).Any()
         && (
             storage.Snapshot.Services.GetReturnedBlobnodes(storage.Snapshot.At).Count > 0
+            || (
+                answer is { Obstacle: WriteObstacle.Hosts, Where.IsEmpty: true }
+                && storage.Raft.MemberFault?.MayShowInStatistics(storage.Snapshot.At) is true
+            )
             || storage
                 .Snapshot.Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
                 .Any(idc => idc.Expired > storage.CountExpired(ServiceRecord.Blobnode, idc))
@@ -91,7 +95,7 @@ public sealed record ClientAnalysis(
         }
 
         // If heartbeats of running hosts expire, blame a hung member even if it still takes part in raft.
-        var isRecovering = AreHostsRecovering(storage);
+        var isRecovering = AreHostsRecovering(storage, answer);
         return Blame(WriteObstacle.Hangs, member => member.IsHung || (isRecovering && member.Http == HttpState.Hung))
             ?? Blame(WriteObstacle.Vanished, member => member.BlocksHeartbeats)
             ?? Blame(WriteObstacle.CutOff, member => member.Raft == RaftStanding.Partitioned)

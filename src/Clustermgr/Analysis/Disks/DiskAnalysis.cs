@@ -142,9 +142,8 @@ public sealed class DiskAnalysis
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
     /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
-        Raft.MemberFault is not { } fault || Snapshot.At - fault.LastSeen >= Thresholds.StatisticsRefreshDelay
-            ? long.MaxValue
-        : fault.Began > DateTimeOffset.MinValue ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
+        Raft.MemberFault is not { } fault || !fault.MayShowInStatistics(Snapshot.At) ? long.MaxValue
+        : fault.ExpiredBefore is not null ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
         : 0;
 
     private long CountAvailable(IdcReading idc, IEnumerable<string> hosts, int lost = 0)

@@ -124,7 +124,7 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
                 ProbeAge = snapshot.At - host.Probes.Since,
                 ProbeAgeAtListing = listedAt - host.Probes.Since,
                 IsMemberFaulty = raft.AreHeartbeatsUnreliable(listedAt),
-                PredatesMemberFault = host.ExpiredSince < raft.MemberFault?.Began,
+                PredatesMemberFault = raft.MemberFault?.ExpiredBefore?.Contains(host.Url) is true,
                 MayBePartitioned = snapshot.MayBePartitioned,
                 IsSlow = host.Probes.Latency.IsSlow,
                 HasLostDisks = !lost.IsEmpty,

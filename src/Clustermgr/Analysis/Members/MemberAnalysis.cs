@@ -131,10 +131,12 @@ public sealed record MemberAnalysis(
             return memory.MemberFault;
         }
 
-        var began =
-            memory.MemberFault is { } last && snapshot.At - last.LastSeen < HeartbeatsWithin ? last.Began
-            : memory.WasPolled ? snapshot.At
-            : DateTimeOffset.MinValue;
-        return new(began, snapshot.At);
+        var expired =
+            memory.MemberFault is { } last && snapshot.At - last.LastSeen < HeartbeatsWithin
+                ? last.ExpiredBefore?.RemoveAll(url => snapshot.Hosts.Find(url) is { ExpiredSince: null })
+            : memory.WasPolled
+                ? [.. snapshot.Hosts.Suspects.Where(host => host.ExpiredSince is not null).Select(host => host.Url)]
+            : null;
+        return new(snapshot.At, expired);
     }
 }

@@ -55,6 +55,10 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
         select new PageKey(PageKind.SomeClientsFail, access.Name),
     ];
 
+    /// <summary>Whether clients are known to write without an obstacle.</summary>
+    public bool AreWritesClear =>
+        analysis.Clients.Writes?.Obstacle is null && AreKnown(ConditionKind.CanaryCannotWrite);
+
     public bool CanSee(Page page) =>
         CanSee(page.Key.Kind)
         && !_unknown.Any(kind => page.Conditions.Contains(kind.Name))

@@ -52,6 +52,9 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
             .Resolved.RemoveAll(page => _now - page.ClearSince > page.HoldDown + FlapWindow)
             .AddRange(over);
         var pending = present.Select(same => same.Key).Except(pages.Select(page => page.Key)).ToList();
+
+        // An all-clear for a kind would also resolve its open pages that have no vote, because they cannot be seen.
+        var undecided = pending.Concat(pages.Where(page => page.IsUnknown).Select(page => page.Key)).ToList();
         return new([.. pages.OrderBy(page => page.Key.Kind)], timers)
         {
             At = _now,
@@ -59,7 +62,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
             Clear =
             [
                 .. Kinds
-                    .Where(all => _evidence.CanRuleOut(all.Kind) && !pending.Exists(key => key.Kind == all.Kind))
+                    .Where(all => _evidence.CanRuleOut(all.Kind) && !undecided.Exists(key => key.Kind == all.Kind))
                     .Concat(resolved.Where(_evidence.CanSee).Select(page => page.Key))
                     .Concat(_evidence.Working)
                     .Except(pending.Concat(pages.Select(page => page.Key))),
@@ -173,7 +176,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
                     : page.Felt,
             Scope =
                 candidates.Min(candidate => candidate.Scope)
-                ?? (areClientsRecovering || analysis.Clients.Writes?.Obstacle is not null ? page.Scope : null),
+                ?? (areClientsRecovering || !_evidence.AreWritesClear ? page.Scope : null),
             IsUnknown = false,
             ClearSince = null,
         };
