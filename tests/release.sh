@@ -71,7 +71,7 @@ CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -t
 start dashboards node tests/dashboards-drawn/draw.mjs
 # These test classes share one process, so that each simulated incident runs only once.
 filters=(-filter '/[Run=release]')
-for class in Matrix JsonReader Variant RestartedExporter Forecast; do filters+=(-filter "/*/*/${class}Tests"); done
+for class in Matrix CompactRules JsonReader Variant RestartedExporter Forecast; do filters+=(-filter "/*/*/${class}Tests"); done
 CLUSTERMGR_TEST_PAGES=$pages INCIDENT=. EXPLORE=10-19 start Exporter.Tests calculate run_long_tests "${filters[@]}"
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards

@@ -6,6 +6,8 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// <summary>Runs an exporter in process, from polling to /metrics, on the test's clock.</summary>
 internal sealed class SimulatedExporter
 {
+    private static readonly string[] NewSeries = ["clustermgr_page", "clustermgr_ticket", "clustermgr_command_info"];
+
     private readonly string _instance;
     private readonly Func<HttpMessageHandler> _members;
     private readonly TimeProvider _clock;
@@ -43,6 +45,9 @@ internal sealed class SimulatedExporter
 
     /// <summary>Overrides the rules version that the exporter reports. If null, it reports the real version.</summary>
     public int? RulesVersion { get; set; }
+
+    /// <summary>Whether the exporter lacks the series of pages and tickets, as version 1.4.0 does.</summary>
+    public bool IsOld { get; set; }
 
     /// <summary>An address that this exporter cannot connect to, although other exporters can.</summary>
     public string? Unreachable { get; set; }
@@ -152,7 +157,10 @@ internal sealed class SimulatedExporter
             {
                 known[line[..value]] = series = NameSeries(line[..value].ToString());
             }
-            if (series is not null)
+            if (
+                series is not null
+                && !(IsOld && NewSeries.Any(name => series.StartsWith(name, StringComparison.Ordinal)))
+            )
             {
                 samples.Add(series, line[(value + 1)..].ToString());
             }
