@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Parsing;
@@ -9,9 +8,6 @@ namespace Clustermgr.Parsing;
 internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
 {
     private const int MaxTrackedFields = 64;
-
-    /// <summary>Each lookup visits all fields, and the length rules out most. It is null for an escaped name.</summary>
-    private readonly (JsonProperty Field, int? Length)[] _fields = ListFields(json);
 
     /// <summary>A bit mask of the fields that have been read, by their position in the object.</summary>
     private ulong _read;
@@ -135,12 +131,14 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         {
             return result;
         }
-        for (var position = 0; position < Math.Min(_fields.Length, MaxTrackedFields); position++)
+        var position = 0;
+        foreach (var field in json.EnumerateObject())
         {
-            if ((_read >> position & 1) == 0)
+            if (position < MaxTrackedFields && (_read >> position & 1) == 0)
             {
-                log.AddUnknown(path, _fields[position].Field.Name);
+                log.AddUnknown(path, field.Name);
             }
+            position++;
         }
         return result;
     }
@@ -154,10 +152,10 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
     )
     {
         JsonElement? found = null;
-        for (var position = 0; position < _fields.Length; position++)
+        var position = 0;
+        foreach (var field in json.EnumerateObject())
         {
-            var (field, length) = _fields[position];
-            if (IsNamed(field, length, name) || (!camel.IsEmpty && IsNamed(field, length, camel)))
+            if (field.NameEquals(name) || (!camel.IsEmpty && field.NameEquals(camel)))
             {
                 if (found is not null)
                 {
@@ -166,6 +164,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
                 found = field.Value;
                 _read |= position < MaxTrackedFields ? 1UL << position : 0;
             }
+            position++;
         }
         var allowed = Absent.Anywhere | (log.Dialect == Dialect.SnakeCase ? Absent.WhenZero : Absent.InReleases);
         if (found is null ? (absent & allowed) == 0 : kind is not null && kind != found.Value.ValueKind)
@@ -175,20 +174,6 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         }
         return found;
     }
-
-    private static (JsonProperty, int?)[] ListFields(JsonElement json)
-    {
-        var (fields, position) = (new (JsonProperty, int?)[json.GetPropertyCount()], 0);
-        foreach (var field in json.EnumerateObject())
-        {
-            var name = JsonMarshal.GetRawUtf8PropertyName(field);
-            fields[position++] = (field, name.Contains((byte)'\\') ? null : name.Length);
-        }
-        return fields;
-    }
-
-    private static bool IsNamed(JsonProperty field, int? length, ReadOnlySpan<byte> name) =>
-        (length ?? name.Length) == name.Length && field.NameEquals(name);
 
     private bool IsZero(Absent absent) => absent.HasFlag(Absent.WhenZero) && log.Dialect == Dialect.SnakeCase;
 
