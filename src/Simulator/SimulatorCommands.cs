@@ -9,19 +9,19 @@ public static class SimulatorCommands
     /// <summary>The first word of a usage line is the name of the command.</summary>
     private static readonly (string Usage, Func<SimulatedCluster, string[], string> Run)[] Commands =
     [
-        ("kill MEMBER|leader            kill -9", (c, a) => RunOnMember(c, a, c.Kill, CheckRunning)),
-        ("start MEMBER                  start it again", (c, a) => RunOnMember(c, a, c.Start, CheckStopped)),
+        ("kill MEMBER...                kill -9", (c, a) => RunOnMember(c, a, c.Kill, CheckRunning)),
+        ("start MEMBER...               start it again", (c, a) => RunOnMember(c, a, c.Start, CheckStopped)),
         (
-            "hang MEMBER|leader            SIGSTOP: accepts connections, never responds",
+            "hang MEMBER...                SIGSTOP: accepts connections, never responds",
             (c, a) => RunOnMember(c, a, c.Hang, CheckRunning)
         ),
-        ("resume MEMBER                 SIGCONT", (c, a) => RunOnMember(c, a, c.Resume)),
+        ("resume MEMBER...              SIGCONT", (c, a) => RunOnMember(c, a, c.Resume)),
         (
-            "vanish MEMBER|leader          its host loses power and becomes unreachable",
+            "vanish MEMBER...              its host loses power and becomes unreachable",
             (c, a) => RunOnMember(c, a, c.Vanish, CheckRunning)
         ),
-        ("isolate MEMBER|leader         partition it from the other members", (c, a) => RunOnMember(c, a, c.Isolate)),
-        ("heal MEMBER                   end the partition", (c, a) => RunOnMember(c, a, c.Heal)),
+        ("isolate MEMBER...             partition it from the other members", (c, a) => RunOnMember(c, a, c.Isolate)),
+        ("heal MEMBER...                end the partition", (c, a) => RunOnMember(c, a, c.Heal)),
         (
             "transfer MEMBER               hand leadership to it",
             (c, a) => RunOnMember(c, a, c.TransferLeadership, CheckMayLead)
@@ -42,7 +42,7 @@ public static class SimulatorCommands
             "io ID FAULT                   failing, hung, slow, corrupt, damaged, stuck, busy, idle or none",
             ChangeDevice
         ),
-        ("inspect ID RESULT             bad COUNT [VOLUME], deleted COUNT, or reset (a new round begins)", Inspect),
+        ("inspect ID RESULT...          bad COUNT [VOLUME], deleted COUNT, or reset (a new round begins)", Inspect),
         ("volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
@@ -97,6 +97,11 @@ public static class SimulatorCommands
             return $"there is no command {words[0]}; {hint}help lists all";
         }
         var command = Commands[Names.IndexOf(words[0])];
+        var syntax = command.Usage.Split("  ")[0];
+        if (!syntax.EndsWith("...", StringComparison.Ordinal) && words.Length > syntax.Split(' ').Length)
+        {
+            return $"usage: {command.Usage}";
+        }
         try
         {
             return command.Run(cluster, words[1..]);
@@ -146,7 +151,9 @@ public static class SimulatorCommands
         Func<SimulatedCluster, MemberStatus, string?>? check = null
     )
     {
-        var members = FindMembers(cluster, args[0]);
+        var members = args is []
+            ? throw new FormatException()
+            : args.SelectMany(word => FindMembers(cluster, word)).DistinctBy(member => member.Id).ToList();
         if (members is [var member] && check?.Invoke(cluster, member) is { } reason)
         {
             return $"member {member.Id} {reason}";

@@ -12,6 +12,9 @@ public sealed class CommandTests
     [InlineData("frobnicate", "there is no command frobnicate; help lists all")]
     [InlineData("quit", "Ctrl-C exits")]
     [InlineData("kill 3", "done: member 3")]
+    [InlineData("kill 2 3", "done: member 2, 3")]
+    [InlineData("kill", "usage: kill MEMBER...                kill -9")]
+    [InlineData("mount 5 off 6", "usage: mount ID on|off               its blobnode keeps running without the disk")]
     public void SimulatorCommandReturnsAConfirmationOrAHelpfulError(string line, string answer)
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions(), new ManualClock());
