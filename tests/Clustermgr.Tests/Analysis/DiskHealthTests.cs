@@ -6,6 +6,7 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class DiskHealthTests
 {
     private const int LastSample = 10;
+    private const string FirstHost = "http://10.1.0.0:8889";
 
     private static readonly Work Usual = new(300, 8),
         Slow = new(100, 300),
@@ -16,6 +17,10 @@ public sealed class DiskHealthTests
         ["all well"] = new((_, _) => Usual, ""),
         ["no progress in three samples"] = new((disk, sample) => disk == 1 && sample > 7 ? Stuck : Usual, "1 Hung"),
         ["no progress in two samples"] = new((disk, sample) => disk == 1 && sample > 8 ? Stuck : Usual, ""),
+        ["no progress since the blobnode's first sample"] = new(
+            (disk, sample) => disk == 1 && sample > 8 ? Stuck with { Restarts = sample == 9 } : Usual,
+            ""
+        ),
         ["hung, and then working again"] = new(
             (disk, sample) => disk == 1 && sample is > 2 and < 10 ? Stuck : Usual,
             ""
@@ -35,6 +40,10 @@ public sealed class DiskHealthTests
         ["busy with a repair"] = new((disk, _) => disk == 1 ? new(300, 150, Background: 3000) : Usual, ""),
         ["all disks of a host slow"] = new((disk, _) => disk <= 3 ? Slow : Usual, "1 Slow, 2 Slow, 3 Slow"),
         ["all disks of the cluster slow"] = new((_, _) => Slow, ""),
+        ["a fifth of the disks slow"] = new(
+            (disk, _) => disk % 5 == 0 ? Slow : Usual,
+            "5 Slow, 10 Slow, 15 Slow, 20 Slow, 25 Slow, 30 Slow"
+        ),
         ["a third of the disks slow"] = new((disk, _) => disk % 3 == 0 ? Slow : Usual, ""),
         ["a few hard disks beside SSDs"] = new((disk, _) => disk <= 4 ? new(300, 120) : new(300, 1), "")
         {
@@ -106,6 +115,51 @@ public sealed class DiskHealthTests
         var health = Analyze("no progress in three samples").Storage.Health;
 
         Assert.Equal(new(DiskHealth.Hung, BadShards: 0), health.Measure(Assert.Single(health.Unhealthy).Disk));
+    }
+
+    [Theory]
+    [InlineData("all well", DiskHealth.Ok, 0.008, 0.008)]
+    [InlineData("slow", DiskHealth.Slow, 0.3, 0.008)]
+    [InlineData("idle", DiskHealth.Unmeasured, null, null)]
+    [InlineData("a slow hard disk beside SSDs", DiskHealth.Slow, 0.7, 0.12)]
+    [InlineData("the stale series of a repaired disk", DiskHealth.Failed, null, null)]
+    public void DiskIsMeasuredBesidePeersOfItsSize(string situation, DiskHealth health, double? own, double? peers)
+    {
+        var analysis = Analyze(situation);
+        var first = analysis.Snapshot.HostChunks!.GetDisks(FirstHost)[0];
+
+        Assert.Equal(new(health, own, peers, BadShards: 0), analysis.Storage.Health.Measure(FirstHost, first));
+    }
+
+    [Fact]
+    public void DiskWhoseCountersCannotBeReadShowsWhyAndNoLatency()
+    {
+        var before = Analyze("slow");
+        var (records, disk) = (before.Snapshot.DiskIo, Assert.Single(before.Storage.Health.Unhealthy).Disk);
+        var unread = records.ByHost.SetItem(FirstHost, [records.Find(FirstHost, 1)! with { ReadFailure = "no" }]);
+
+        var health = new ClusterAnalysis(before.Snapshot with { DiskIo = records with { ByHost = unread } })
+            .Storage
+            .Health;
+
+        Assert.Null(before.Storage.Health.DescribeGap(disk));
+        Assert.Equal("Disk 1 is unmeasured since 01-01 00:05 UTC: no.", $"{health.DescribeGap(disk)}");
+        Assert.Equal(new(DiskHealth.Slow, BadShards: 0), health.Measure(disk));
+    }
+
+    /// <summary>After a start, DiskHung stays unknown until every blobnode is sampled and no stall is as old as the
+    /// first sample.</summary>
+    [Theory]
+    [InlineData("all well", FirstHost, false)]
+    [InlineData("all well", "http://10.1.0.99:8889", true)]
+    [InlineData("all well", "", true)]
+    [InlineData("no progress in two samples", FirstHost, false)]
+    [InlineData("no progress since the blobnode's first sample", FirstHost, true)]
+    public void HangFromBeforeTheStartIsNotRuledOutTooEarly(string situation, string listed, bool mayHaveMissed)
+    {
+        var snapshot = Analyze(situation).Snapshot.WithExpiredBlobnodes(listed.Length == 0 ? [] : [listed]);
+
+        Assert.Equal(mayHaveMissed, new ClusterAnalysis(snapshot).Storage.Health.MayHaveMissedHang);
     }
 
     [Fact]

@@ -39,18 +39,11 @@ public sealed class MutationTests(ITestOutputHelper output)
         // Set MUTATE=NoLeader,QuorumLost to mutate only those rules in a local run.
         var only = Environment.GetEnvironmentVariable("MUTATE")?.Split(',');
         bool IsSelected(string rule) => only is null || only.Contains(rule);
-        // Skip recording rules that no alert reads; they exist for users' own rules. Many alerts share the
-        // clustermgr_unanswered clause, which keeps them firing while no member responds, so mutate it only once.
+        // Skip recording rules that no alert reads; they exist for users' own rules.
         var mutants = Rules
             .Shipped.All.Where(rule => IsSelected(rule.Name) && (rule.IsAlert || Rules.Shipped.Dependants(rule).Any()))
-            // This rule decides only the title of Outage, which no timeline shows. The golden notifications check it.
-            .Where(rule => rule.Name != "cluster_text:clustermgr_outage:impact")
             .SelectMany(Mutant.Of)
-            .DistinctBy(mutant =>
-                mutant.Original.IsAlert && mutant.Fault.Contains("clustermgr_unanswered:", StringComparison.Ordinal)
-                    ? "shared"
-                    : $"{mutant}"
-            )
+            .DistinctBy(mutant => $"{mutant}")
             .ToList();
         var undetected = new ConcurrentDictionary<Faulty, bool>(
             mutants.Select(mutant => KeyValuePair.Create(new Faulty(mutant), true))
