@@ -61,7 +61,7 @@ internal sealed record AlertRules
 
     public bool UsesMetric(string metric) => _lookbackSeconds.ContainsKey(metric);
 
-    public bool UsesSeries(string metric, LabelSet labels)
+    public bool UsesSeries(string metric, ReadOnlySpan<KeyValuePair<string, string>> labels)
     {
         foreach (var selector in _selectors.TryGetValue(metric, out var selectors) ? selectors : [])
         {

@@ -232,10 +232,9 @@ internal sealed class ClusterRuleEvaluator(
 
     private void Add(string metric, Span<KeyValuePair<string, string>> labels, int sample, double value)
     {
-        var set = InternLabels(labels);
-        if (_readers.UsesSeries(metric, set))
+        if (_readers.UsesSeries(metric, labels))
         {
-            Store.Add(metric, set, sample, value);
+            Store.Add(metric, InternLabels(labels), sample, value);
         }
     }
 

@@ -26,8 +26,8 @@ internal sealed class ClusterRegistry(
     /// once.</summary>
     private static readonly TimeSpan MemberSpacing = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>In a large fleet, poll start times are rounded to this step to reduce timer wake-ups.</summary>
-    private static readonly TimeSpan PhaseStep = TimeSpan.FromMilliseconds(250);
+    /// <summary>In a large fleet, clusters are polled in batches this far apart, which saves wake-ups.</summary>
+    private static readonly TimeSpan PhaseStep = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Fewer unreachable clusters than this may just share a rack, so the exporter's network is not
     /// blamed.</summary>
@@ -270,8 +270,8 @@ internal sealed class ClusterRegistry(
     {
         var hash = Encoding.UTF8.GetBytes(cluster).Aggregate(uint.MaxValue, BitOperations.Crc32C);
         var offset = spread * (hash / (uint.MaxValue + 1.0));
-        return spread > PhaseStep * 4
-            ? new PollPhase(since, PhaseStep * Math.Floor(offset / PhaseStep), PhaseStep)
+        return spread > PhaseStep * 2
+            ? new PollPhase(since, PhaseStep * Math.Floor(offset / PhaseStep), PhaseStep / 2)
             : new PollPhase(since, offset, TimeSpan.Zero);
     }
 

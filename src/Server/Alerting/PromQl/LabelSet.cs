@@ -8,20 +8,21 @@ internal sealed class LabelSet(LabelTable table, KeyValuePair<string, string>[] 
 
     public IReadOnlyList<KeyValuePair<string, string>> Pairs => pairs;
 
+    public ReadOnlySpan<KeyValuePair<string, string>> Span => pairs;
+
     /// <summary>Returns a label's value, or an empty string if the label is absent, as in PromQL.</summary>
-    public string this[string name]
+    public string this[string name] => Find(pairs, name);
+
+    public static string Find(ReadOnlySpan<KeyValuePair<string, string>> labels, string name)
     {
-        get
+        foreach (var (key, value) in labels)
         {
-            foreach (var (key, value) in pairs)
+            if (key == name)
             {
-                if (key == name)
-                {
-                    return value;
-                }
+                return value;
             }
-            return "";
         }
+        return "";
     }
 
     /// <summary>Returns the labels that a by, without, on or ignoring clause keeps. The result is cached.</summary>

@@ -43,7 +43,7 @@ internal sealed class RangeExpression(string function, Selector selector, double
         foreach (var series in all)
         {
             if (
-                selector.Matches(series.Labels)
+                selector.Matches(series.Labels.Span)
                 && (isLast ? series.GetLast(first, last) : Apply(series.GetRuns(first, last), times, end)) is { } value
             )
             {

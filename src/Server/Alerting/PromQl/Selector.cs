@@ -16,11 +16,11 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
 
     public Selector WithOffset(double seconds) => new(metric, matchers, seconds);
 
-    public bool Matches(LabelSet labels)
+    public bool Matches(ReadOnlySpan<KeyValuePair<string, string>> labels)
     {
         foreach (var matcher in matchers)
         {
-            if (!matcher.Matches(labels[matcher.Label]))
+            if (!matcher.Matches(LabelSet.Find(labels, matcher.Label)))
             {
                 return false;
             }
@@ -40,7 +40,7 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
         foreach (var series in at.Store.Find(metric))
         {
             if (
-                Matches(series.Labels)
+                Matches(series.Labels.Span)
                 && series.At(newest ?? at.Store.GetNewest(series.Labels["alertname"], sample)) is { } value
             )
             {
