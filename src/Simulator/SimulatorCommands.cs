@@ -226,7 +226,7 @@ public static class SimulatorCommands
             "cutafter" => new MemberFaults { Writes = WriteFault.CutAfter },
             var kind => new MemberFaults { Body = Parse<BodyFault>(kind) },
         };
-        return $"{RunOnMember(cluster, args, member => cluster.SetFaults(member, faults))} {args[1]}";
+        return $"{RunOnMember(cluster, args[..1], member => cluster.SetFaults(member, faults))} {args[1]}";
     }
 
     private static string Clock(SimulatedCluster cluster, string[] args)

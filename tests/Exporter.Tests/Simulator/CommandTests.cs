@@ -13,6 +13,7 @@ public sealed class CommandTests
     [InlineData("quit", "Ctrl-C exits")]
     [InlineData("kill 3", "done: member 3")]
     [InlineData("kill 2 3", "done: member 2, 3")]
+    [InlineData("fault 3 stuck", "done: member 3 stuck")]
     [InlineData("kill", "usage: kill MEMBER...                kill -9")]
     [InlineData("mount 5 off 6", "usage: mount ID on|off               its blobnode keeps running without the disk")]
     public void SimulatorCommandReturnsAConfirmationOrAHelpfulError(string line, string answer)
