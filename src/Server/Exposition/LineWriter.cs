@@ -4,7 +4,7 @@ using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Exposition;
 
-/// <param name="labels">All labels of the sample, including "cluster", in a buffer that the observer may change.</param>
+/// <param name="labels">All labels, including "cluster", in a buffer that the observer may change.</param>
 internal delegate void SampleObserver(string metric, Span<KeyValuePair<string, string>> labels, double value);
 
 /// <summary>Renders sample lines into a reusable buffer, one metric family at a time.</summary>

@@ -327,12 +327,12 @@ public sealed class PollingTests
         };
         polled.Start();
         polled.Run(15);
-        var perTenth = polled
+        var perBatch = polled
             .Members.Asked.Where(asked => asked.Path == "/stat")
-            .GroupBy(asked => (long)((asked.At - polled.Clock.GetUtcNow()).TotalSeconds * 10))
-            .Select(tenth => tenth.Count())
+            .GroupBy(asked => (long)((asked.At - polled.Clock.GetUtcNow()).TotalSeconds * 2))
+            .Select(batch => batch.Count())
             .ToList();
-        Assert.InRange(perTenth.Max(), 1, 60); // an even spread is 20 polls per tenth of a second
+        Assert.InRange(perBatch.Max(), 1, 150); // an even spread is 100 polls per half second
         Assert.InRange(polled.Members.Asked.Count(asked => asked.Path == "/stat"), 3000, 3100);
     }
 

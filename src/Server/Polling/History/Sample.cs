@@ -6,12 +6,11 @@ namespace ClustermgrExporter.Polling.History;
 /// <summary>The statistics that the status page plots, at one point in time. Unknown values are null.</summary>
 internal readonly record struct Sample
 {
-    // Each cluster keeps 360 samples. Nullable fields would double their size, so unknown values are stored as -1.
-    private const long Unknown = -1;
-
+    // Each cluster keeps 360 samples. Nullable fields would nearly double their size, so the flags are packed together.
+    private readonly (bool Term, bool Lag, bool Total, bool Writable, bool Used) _known;
+    private readonly ulong _term,
+        _lagEntries;
     private readonly long _utcTicks,
-        _term,
-        _lagEntries,
         _totalBytes,
         _writableBytes,
         _usedBytes;
@@ -19,8 +18,9 @@ internal readonly record struct Sample
     public Sample(DateTimeOffset at, ulong? term, ulong? lagEntries, long? total, long? writable, long? used)
     {
         At = at;
-        (_term, _lagEntries) = ((long?)term ?? Unknown, (long?)lagEntries ?? Unknown);
-        (_totalBytes, _writableBytes, _usedBytes) = (total ?? Unknown, writable ?? Unknown, used ?? Unknown);
+        _known = (term.HasValue, lagEntries.HasValue, total.HasValue, writable.HasValue, used.HasValue);
+        (_term, _lagEntries) = (term ?? 0, lagEntries ?? 0);
+        (_totalBytes, _writableBytes, _usedBytes) = (total ?? 0, writable ?? 0, used ?? 0);
     }
 
     public DateTimeOffset At
@@ -29,17 +29,17 @@ internal readonly record struct Sample
         init => _utcTicks = value.UtcTicks;
     }
 
-    public ulong? Term => (ulong?)Read(_term);
+    public ulong? Term => _known.Term ? _term : null;
 
     /// <summary>The lag of the slowest voter, as reported by the leader.</summary>
-    public ulong? LagEntries => (ulong?)Read(_lagEntries);
+    public ulong? LagEntries => _known.Lag ? _lagEntries : null;
 
     /// <summary>The capacity of blobnodes. All byte counts exclude shardnodes.</summary>
-    public long? TotalBytes => Read(_totalBytes);
+    public long? TotalBytes => _known.Total ? _totalBytes : null;
 
-    public long? WritableBytes => Read(_writableBytes);
+    public long? WritableBytes => _known.Writable ? _writableBytes : null;
 
-    public long? UsedBytes => Read(_usedBytes);
+    public long? UsedBytes => _known.Used ? _usedBytes : null;
 
     public static Sample FromAnalysis(ClusterAnalysis analysis)
     {
@@ -56,6 +56,4 @@ internal readonly record struct Sample
             space?.Used
         );
     }
-
-    private static long? Read(long stored) => stored == Unknown ? null : stored;
 }
