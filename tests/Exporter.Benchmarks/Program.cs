@@ -37,7 +37,10 @@ Console.CancelKeyPress += (_, press) =>
 var ct = interrupted.Token;
 if (verbs is ["fleet", .. var size])
 {
-    await HoldFleetAsync(size is [var count] ? int.Parse(count, CultureInfo.InvariantCulture) : 1000, ct);
+    await HoldFleetAsync(
+        size is [var count] ? int.Parse(count, CultureInfo.InvariantCulture) : FleetProcesses.ClustersEach,
+        ct
+    );
     return 0;
 }
 foreach (var verb in verbs)

@@ -10,7 +10,7 @@
 # site: measures the exporter and a Prometheus with the shipped rules for 1, 300 and 1,000 clusters.
 # versus: compares the CPU time of this build and of another release, which poll 300 clusters at the same time.
 # check: compares measurements with bounds.json, and fails on a regression; --record updates bounds.json instead.
-# fleet: simulates 1,000 clusters until interrupted, for profiling an exporter that you start separately.
+# fleet: simulates 500 clusters until interrupted, for profiling an exporter that you start separately.
 # --beside: also measures a ReadyToRun build, alternating with the native release build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -10,11 +10,8 @@ internal static class SiteBenchmark
     {
         foreach (var clusters in (int[])[1000, 300, 1]) // largest first, while all ports are free
         {
-            await using var fleet = await SimulatedFleet.StartAsync(
-                clusters,
-                "poll_interval: 15s\n",
-                options => options with { SchedulersRun = true }
-            );
+            await using var fleet = new FleetProcesses();
+            await fleet.StartAsync(clusters, ct);
             await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
             await exporter.ReadyAsync(TimeSpan.FromSeconds(120), ct);
             await Task.Delay(TimeSpan.FromSeconds(75), ct); // warm-up: every kind of poll has run
@@ -38,8 +35,13 @@ internal static class SiteBenchmark
             }
 
             var after = exporter.Sample();
+            var share = (after.Cpu - before.Cpu) / clock.Elapsed;
+            if (!await FleetProcesses.CheckAsync(exporter, membersUp: 3 * clusters, ct))
+            {
+                return false;
+            }
             Report.Line(
-                $"exporter: {(after.Cpu - before.Cpu) / clock.Elapsed:P1} of a core, "
+                $"exporter: {share:P1} of a core, "
                     + $"{Report.Mib(after.ResidentKib)} resident, {Report.Mib(after.PeakResidentKib)} at most"
             );
         }

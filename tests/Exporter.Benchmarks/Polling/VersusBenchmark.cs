@@ -13,13 +13,9 @@ internal static class VersusBenchmark
             Console.Error.WriteLine("set EXPORTER_BESIDE to the program to compare with");
             return false;
         }
-        var listed = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var fleet = BenchmarkProcess.Start(
-            "dotnet",
-            [typeof(VersusBenchmark).Assembly.Location, "fleet", $"{Clusters}"],
-            line => listed.TrySetResult(line.Split("--config.file=")[^1])
-        );
-        var config = await listed.Task.WaitAsync(TimeSpan.FromMinutes(2), ct);
+        await using var fleet = new FleetProcesses();
+        await fleet.StartAsync(Clusters, ct);
+        var config = fleet.Config;
         if (!await CompareAsync("members answer", config, membersUp: 3 * Clusters, ct))
         {
             return false;
@@ -51,10 +47,8 @@ internal static class VersusBenchmark
         var cores = both.Zip(before, (exporter, cpu) => (exporter.Sample().Cpu - cpu) / clock.Elapsed).ToList();
         foreach (var exporter in both)
         {
-            var up = Regex.Count(await exporter.ScrapeCompressedAsync(ct), @"(?m)^clustermgr_up\{.*\} 1$");
-            if (up != membersUp)
+            if (!await FleetProcesses.CheckAsync(exporter, membersUp, ct))
             {
-                Console.Error.WriteLine($"{up} members are up, not {membersUp}: the fleet has died, or is overloaded");
                 return false;
             }
         }
