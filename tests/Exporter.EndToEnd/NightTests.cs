@@ -216,6 +216,12 @@ public sealed class NightTests
         public async Task AwaitPageAsync()
         {
             _page = await WaitAsync(() => Received.FirstOrDefault(notification => notification.Firing), incident.Limit);
+            if (_page is null && incident.Page is not null)
+            {
+                PrintProgress(
+                    $"{incident.Name}, {watch}: no page since {began:T}; the exporters logged:\n{watch.Logs}"
+                );
+            }
             await watch.RestartAsync(incident.Restarted, Ct);
         }
 

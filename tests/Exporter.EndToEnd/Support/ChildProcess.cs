@@ -5,7 +5,7 @@ namespace ClustermgrExporter.EndToEnd.Support;
 /// <summary>A child process whose output is captured. Disposal kills the process.</summary>
 internal sealed class ChildProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan AfterKill = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan AfterKill = TimeSpan.FromMinutes(2);
 
     private readonly Lock _gate = new();
     private readonly StringBuilder _output = new();

@@ -22,6 +22,8 @@ internal sealed class NightWatch : IAsyncDisposable
 
     public AlertmanagerProcess Alertmanager => Chain?.Alertmanager ?? _alertmanager!;
 
+    public string Logs => string.Join('\n', _exporters.Select(exporter => exporter.Child.Error));
+
     public IReadOnlyList<Notification> Pages => (Chain?.Receiver ?? _receiver!).Of(AlertChain.Pages, _cluster);
 
     public static async Task<NightWatch> StartCentralAsync(LocalCluster cluster, string name, CancellationToken ct)
@@ -141,7 +143,9 @@ internal sealed class NightWatch : IAsyncDisposable
 
     private async Task EndExportersAsync()
     {
-        await Task.WhenAll(_exporters.Select(exporter => exporter.DisposeAsync().AsTask()));
+        // Clear the list first: after a failure, a second disposal would hide the first exception.
+        var ending = _exporters.ConvertAll(exporter => exporter.DisposeAsync().AsTask());
         _exporters.Clear();
+        await Task.WhenAll(ending);
     }
 }
