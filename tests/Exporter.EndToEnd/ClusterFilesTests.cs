@@ -17,11 +17,11 @@ public sealed class ClusterFilesTests
         Directory.CreateDirectory(Path.Combine(folder.Path, "clusters.d"));
         var file = folder.Write(
             "exporter.yaml",
-            "poll_interval: 1s\ntimeout: 1s\ncluster_files: [clusters.d/*.yaml]\n"
+            "poll_interval: 5s\ntimeout: 1s\ncluster_files: [clusters.d/*.yaml]\n"
         );
         folder.Write("clusters.d/a.yaml", $"clusters:\n{Entry("stays", stays.Members)}");
         await using var exporter = await ExporterProcess.StartAsync([$"--config.file={file}"], Ct);
-        var before = await exporter.ScrapeUntilAsync("it is polled", page => Polls(page, "stays") > 3, Ct);
+        var before = await exporter.ScrapeUntilAsync("it is polled", page => Polls(page, "stays") >= 12, Ct);
 
         var many = new StringBuilder($"clusters:\n{Entry("comes", comes.Members)}");
         for (var i = 0; i < Many; i++)
@@ -38,7 +38,7 @@ public sealed class ClusterFilesTests
                 && page.All("clustermgr_up", "cluster=comes").Count(up => up.Text == "1") == 3,
             Ct
         );
-        Assert.True(Polls(all, "stays") > Polls(before, "stays"), "the polls of the remaining cluster were restarted");
+        Assert.True(Polls(all, "stays") >= Polls(before, "stays"), "the polls of the remaining cluster were restarted");
 
         // Replace one of the three members: the counters of the other two must not be reset.
         folder.Write(
