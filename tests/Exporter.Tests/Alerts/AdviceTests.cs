@@ -17,6 +17,7 @@ public sealed class AdviceTests
     [InlineData("0:10 fault 1 late", "StopMember 10.0.0.1:9998", "StartMember 10.0.0.1:9998")]
     [InlineData("0:10 kill 3; 0:17 fault 1 late", "StartMember 10.0.0.3:9998", "CheckLoad 10.0.0.1:9998")]
     [InlineData("0:10 kill 3; 0:17 fault 2 late", "StartMember 10.0.0.3:9998", "CheckLoad 10.0.0.2:9998")]
+    [InlineData("0:10 isolate 3; 0:12 fault 1 late", "ConnectMember 10.0.0.3:9998", "CheckLoad 10.0.0.1:9998")]
     public void RemediationRestartsASlowVoterOnlyWhenTheOthersFormAMajority(string steps, params string[] expected)
     {
         var analysis = Play("3:00", steps);
@@ -27,6 +28,13 @@ public sealed class AdviceTests
             analysis.Incidents.SelectMany(incident => GetSteps(analysis, incident.Cause)).Distinct()
         );
     }
+
+    [Fact]
+    public void NoRemediationStopsASlowFollowerWhileTheOtherFollowerIsPartitioned() =>
+        Assert.DoesNotContain(
+            Play("3:00", "0:10 isolate 3; 0:12 fault 2 late").Incidents.SelectMany(incident => incident.Remediation),
+            step => step.Action == RemediationAction.StopMember && step.Targets.Contains("10.0.0.2:9998")
+        );
 
     [Theory]
     [InlineData(1)]

@@ -109,6 +109,7 @@ internal static class MemberCauses
                 :
                 [
                     .. Revive(GetDown(analysis.Raft).Where(other => !IsStuck(analysis, other))),
+                    .. ConnectLeaderless(analysis.Raft),
                     new(RemediationAction.CheckLoad, member.Name),
                 ]
         )
@@ -197,7 +198,15 @@ internal static class MemberCauses
     private static bool IsAlone(ConditionAnalysis analysis) =>
         analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
 
-    private static bool CanElect(MemberAnalysis analysis) => analysis.MembersUp * 2 > analysis.Members.Length;
+    /// <summary>A member that responds but has lost the leader may be partitioned, so its vote is not certain.</summary>
+    private static bool CanElect(MemberAnalysis analysis) =>
+        analysis.Members.Count(member => member.Raft == RaftStanding.Working) * 2 > analysis.Members.Length;
+
+    private static ImmutableArray<RemediationStep> ConnectLeaderless(MemberAnalysis analysis) =>
+        Names(analysis.Members.Where(member => member.Raft is RaftStanding.Leaderless or RaftStanding.Partitioned))
+            is [_, ..] names
+            ? [new(RemediationAction.ConnectMember, names)]
+            : [];
 
     /// <summary>Counts a member that has only just timed out as present: a new leader pauses like that.</summary>
     private static bool MayHaveMajority(MemberAnalysis analysis) =>
