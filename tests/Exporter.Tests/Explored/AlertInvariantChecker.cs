@@ -44,7 +44,7 @@ internal sealed class AlertInvariantChecker(string name, Dictionary<string, stri
         foreach (var (truth, subject, holds) in now.Truths)
         {
             var alert = $"{truth.Alert} {subject}".Trim();
-            var fires = firing.ContainsKey(alert);
+            var fires = firing.Keys.Any(name => $"{name} ".StartsWith($"{alert} ", StringComparison.Ordinal));
             if (For(now, $"{alert} holds", now.IsSeen && holds is true) > truth.FiresWithin + slack && !fires)
             {
                 Break(now, $"late {alert}", "does not fire, and should by now");
