@@ -27,7 +27,10 @@ internal sealed class AlertInvariantChecker(string name, Dictionary<string, stri
         var limit = slack + (now is { HasFirewall: true, HasCanary: false } ? 420 : 240);
         foreach (var (idc, writes, reads) in now.Clients)
         {
-            if (For(now, $"{idc} cannot write", !writes && !now.IsReadOnly) > limit && silent > limit)
+            if (
+                For(now, $"{idc} cannot write", !writes && !now.IsReadOnly && !now.HasHiddenFault) > limit
+                && silent > limit
+            )
             {
                 Break(now, "missed writes", $"clients of {idc} cannot write for {limit} s, and no page fires");
             }

@@ -7,6 +7,8 @@ namespace ClustermgrExporter.Tests.Explored;
 /// <param name="Clients">Whether clients can write and read, by IDC.</param>
 /// <param name="HasCanary">Without a canary, failing reads are detected only if an IDC has no proxy.</param>
 /// <param name="HasFirewall">Whether probes are blocked.</param>
+/// <param name="HasHiddenFault">Whether a process is blocked that neither probes nor a canary reach. It keeps sending
+/// heartbeats, so the exporter cannot know.</param>
 /// <param name="IsReadOnly">Whether all running members are read-only, which counts as intentional.</param>
 /// <param name="IsSeen">Whether a leader has a majority, and no member has an injected response fault.</param>
 /// <param name="Truths">Whether each alert's condition holds; null if the alert may fire or not.</param>
@@ -16,6 +18,7 @@ internal sealed record Moment(
     ImmutableArray<(string Idc, bool Writes, bool Reads)> Clients,
     bool HasCanary,
     bool HasFirewall,
+    bool HasHiddenFault,
     bool IsReadOnly,
     bool IsSeen,
     bool IsWell,

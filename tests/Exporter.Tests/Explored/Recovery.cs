@@ -125,7 +125,8 @@ internal sealed class Recovery
         {
             _judge.Break(now, "not healed", "clients cannot write or read although the advice was followed");
         }
-        var isUseless = isHurt && _cluster.NeedsOnSiteWork && incidents?.Any(NeedsOnSiteWork) is false;
+        var isUseless =
+            isHurt && !now.HasHiddenFault && _cluster.NeedsOnSiteWork && incidents?.Any(NeedsOnSiteWork) is false;
         if (For("hurt until somebody goes there, and nobody is sent", isUseless) > HealsWithin / 2)
         {
             _judge.Break(now, "no hands", "are asked for, although only somebody at the machines can help");
