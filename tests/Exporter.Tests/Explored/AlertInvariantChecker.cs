@@ -52,7 +52,11 @@ internal sealed class AlertInvariantChecker(string name, Dictionary<string, stri
             {
                 Break(now, $"late {alert}", "does not fire, and should by now");
             }
-            if (For(now, $"{alert} is over", now.IsSeen && holds is false) > truth.EndsWithin + slack && fires)
+            if (
+                For(now, $"{alert} is over", now.IsSeen && holds is false)
+                    > truth.EndsWithin + now.ResolvesLaterBy + slack
+                && fires
+            )
             {
                 Break(now, $"wrong {alert}", "fires, and is not so, or has long been over");
             }

@@ -23,4 +23,9 @@ internal sealed record Moment(
     bool IsSeen,
     bool IsWell,
     ImmutableArray<(Truth Of, string Subject, bool? Holds)> Truths
-);
+)
+{
+    /// <summary>Extra seconds for an alert to resolve. Without probes, a restarted exporter believes the heartbeat of
+    /// a proxy only after four minutes.</summary>
+    public double ResolvesLaterBy => HasFirewall ? 240 : 0;
+}
