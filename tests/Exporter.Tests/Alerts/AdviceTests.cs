@@ -29,6 +29,19 @@ public sealed class AdviceTests
         );
     }
 
+    [Theory]
+    [InlineData("0:00 fault 1 auth", "GiveSecret 10.0.0.1:9998")]
+    [InlineData("0:10 fault 1 auth", "GiveSecret 10.0.0.1:9998")]
+    [InlineData("0:10 fault 1 auth; 0:10 fault 2 auth", "GiveSecret 10.0.0.1:9998 10.0.0.2:9998")]
+    public void LeaderThatRejectsTheSecretPagesWithoutClaimingALostQuorum(string steps, string expected)
+    {
+        var analysis = Play("3:00", steps);
+
+        Assert.Equal("cluster_silent", Assert.Single(analysis.Incidents).Cause);
+        Assert.Equal([expected], GetSteps(analysis, "cluster_silent"));
+        Assert.Equal(PageKind.MonitoringBlind, Assert.Single(analysis.Paging.Open).Key.Kind);
+    }
+
     [Fact]
     public void NoRemediationStopsASlowFollowerWhileTheOtherFollowerIsPartitioned() =>
         Assert.DoesNotContain(

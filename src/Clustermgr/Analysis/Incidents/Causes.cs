@@ -70,7 +70,7 @@ internal static class Causes
             ImpactText = Messages.CheckTheSetup,
             FixedWhen = Messages.FixedMembersAnswer,
         },
-        new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, MemberAuthRefused])
+        new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, NoLeader, MemberAuthRefused])
         {
             Page = PageKind.MonitoringBlind,
             Impact = Impact.None,

@@ -4,6 +4,7 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
+using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Incidents;
 
@@ -17,11 +18,13 @@ internal static class MemberCauses
             ? [new(Messages.MostClustersUnreachable, new RemediationStep(RemediationAction.ConnectExporter))]
             : [];
 
-    /// <summary>If most members respond with 403, the cluster is running and the exporter's secret is wrong.</summary>
+    /// <summary>The cluster is running and the exporter's secret is wrong if most members respond with 403, or if the
+    /// leader does while quorum reads succeed.</summary>
     public static IEnumerable<Fault> FindRejectedSecret(ConditionAnalysis analysis)
     {
         var rejecting = Names(analysis.Raft.Members.Where(member => member.Record.Outcome == Outcome.Auth));
-        return analysis.Holds(ConditionKind.ClusterBlind) && rejecting.Length * 2 > analysis.Raft.Members.Length
+        var isBlind = analysis.Holds(ConditionKind.ClusterBlind) && rejecting.Length * 2 > analysis.Raft.Members.Length;
+        return isBlind || DoesLeaderRejectSecret(analysis)
             ? [new(Messages.SecretRejected, new RemediationStep(RemediationAction.GiveSecret, rejecting))]
             : [];
     }
@@ -44,7 +47,7 @@ internal static class MemberCauses
 
     public static IEnumerable<Fault> FindLostQuorum(ConditionAnalysis analysis)
     {
-        if (analysis.Raft.Members.Any(member => IsStuck(analysis, member)))
+        if (DoesLeaderRejectSecret(analysis) || analysis.Raft.Members.Any(member => IsStuck(analysis, member)))
         {
             return [];
         }
@@ -76,7 +79,7 @@ internal static class MemberCauses
     }
 
     public static IEnumerable<Fault> FindElection(ConditionAnalysis analysis) =>
-        analysis.Holds(ConditionKind.NoLeader) && IsElecting(analysis)
+        analysis.Holds(ConditionKind.NoLeader) && IsElecting(analysis) && !DoesLeaderRejectSecret(analysis)
             ?
             [
                 new(
@@ -221,6 +224,18 @@ internal static class MemberCauses
 
     private static bool Leads(MemberAnalysis analysis, MemberHealth member) =>
         member.Record.NodeId == analysis.ReportedLeader;
+
+    /// <summary>A member that has rejected the secret since the start has no known node id, and may be the
+    /// leader.</summary>
+    private static bool DoesLeaderRejectSecret(ConditionAnalysis analysis) =>
+        analysis.Holds(ConditionKind.NoLeader)
+        && analysis.Snapshot.LinearizableReadUp is true
+        && analysis.Raft.ReportedLeader is { } id and not 0
+        && (
+            Leadership.FindMember(analysis.Snapshot, id) is { } leader
+                ? leader.Outcome == Outcome.Auth
+                : analysis.Snapshot.Members.Any(member => member is { NodeId: null, Outcome: Outcome.Auth })
+        );
 
     private static bool IsElecting(ConditionAnalysis analysis) =>
         MayHaveMajority(analysis.Raft)

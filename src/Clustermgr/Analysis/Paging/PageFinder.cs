@@ -166,7 +166,10 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     private IEnumerable<PageCandidate> FindLeaderGaps()
     {
         var key = new PageKey(PageKind.QuorumDown);
-        if (analysis.Holds(ConditionKind.NoLeader) && !before.Open.Any(page => page.Key.Kind == PageKind.MemberFault))
+        if (
+            analysis.Holds(ConditionKind.NoLeader)
+            && !before.Open.Any(page => page.Key.Kind is PageKind.MemberFault or PageKind.MonitoringBlind)
+        )
         {
             yield return new(
                 key,
