@@ -201,7 +201,7 @@ internal static class MemberCauses
     private static bool IsAlone(ConditionAnalysis analysis) =>
         analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
 
-    /// <summary>A member that responds but has lost the leader may be partitioned, so its vote is not certain.</summary>
+    /// <summary>A member that responds but has lost the leader may be partitioned, and does not count.</summary>
     private static bool CanElect(MemberAnalysis analysis) =>
         analysis.Members.Count(member => member.Raft == RaftStanding.Working) * 2 > analysis.Members.Length;
 
