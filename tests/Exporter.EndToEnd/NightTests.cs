@@ -300,7 +300,6 @@ public sealed class NightTests
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"{watch}: {(_page is null ? "no page" : $"{string.Join(", ", _page.FiringAlerts)} after {(_page.At - began).TotalSeconds:0} s (fired after {(GetFiredAt(_page) - began).TotalSeconds:0} s)")}, "
-                    + $"{incident.Restarted} restarted, "
                     + $"{(_end is null ? "no end" : $"end {(_end.At - fixedAt).TotalSeconds:0} s after it was fixed")}"
             );
 
