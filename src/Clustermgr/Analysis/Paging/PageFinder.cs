@@ -168,7 +168,8 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         var key = new PageKey(PageKind.QuorumDown);
         if (
             analysis.Holds(ConditionKind.NoLeader)
-            && !before.Open.Any(page => page.Key.Kind is PageKind.MemberFault or PageKind.MonitoringBlind)
+            && !before.Open.Any(page => page.Key.Kind == PageKind.MemberFault)
+            && !incidents.Any(incident => incident.Page == PageKind.MonitoringBlind)
         )
         {
             yield return new(
