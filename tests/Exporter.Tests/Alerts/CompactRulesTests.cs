@@ -26,6 +26,10 @@ public sealed class CompactRulesTests
     [InlineData("2:00 host 1 off; 9:00 host 1 on", "canary")]
     [InlineData("2:00 service SCHEDULER off; 9:00 service SCHEDULER on", "canary jobs=2")]
     [InlineData("2:00 service PROXY off z1; 2:30 service PROXY on z1", "canary")]
+    [InlineData(
+        "2:00 service PROXY off z0; 2:40 service PROXY on z0; 2:40 service PROXY off z1; 3:20 service PROXY on z1",
+        ""
+    )]
     public void RoutineWorkPagesNobody(string steps, string settings) =>
         Assert.Empty(Play(12, steps, settings).Evaluate(Matrix.Compact).Pages);
 
@@ -47,6 +51,26 @@ public sealed class CompactRulesTests
                 .GetSentPages(Matrix.Compact)
                 .Select(page => (page.Alert, page.From > 600, page.To))
         );
+
+    [Theory]
+    [InlineData("2:00-4:00 writable 0; 2:50 host z1 off; 3:50 host z1 on", "", "z1")]
+    [InlineData("2:00-4:00 writable 0; 2:40 host 1 off; 3:50 host 1 on", "", "10.1.0.1:8889")]
+    [InlineData("1:00 host 1 off; 2:20 host z0 off", "hosts=4", "z0")]
+    public void AChangedDiagnosisDoesNotPostponeThePage(string steps, string settings, string subject)
+    {
+        DateTimeOffset? failing = null;
+        Page? page = null;
+        IncidentRun.Play(
+            IncidentTable.Create(["changed", "5:00", "", steps, $"{settings} step=5"]),
+            watch: (_, analysis) =>
+            {
+                failing ??= analysis.Diagnosis.Holds(ConditionKind.ClientsCannotWrite) ? analysis.Snapshot.At : null;
+                page ??= analysis.Paging.Open.SingleOrDefault();
+            }
+        );
+
+        Assert.Equal((subject, failing?.AddSeconds(75)), (page?.Key.Subject, page?.Since));
+    }
 
     [Fact]
     public void AFaultThatComesAndGoesOpensTwoIncidents()

@@ -30,7 +30,6 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     ];
 
     private readonly StoragePages _storage = new(analysis, incidents, before);
-    private readonly bool _isOutageOpen = before.Open.Any(page => page.Scope is not null);
 
     public IEnumerable<PageCandidate> Find() =>
         FindClientFailures()
@@ -107,7 +106,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         )
         {
             Felt = areAll ? Impact.AllClients : Impact.SomeClients,
-            MinDelay = _isOutageOpen ? SecondCauseAfter : default,
+            MinDelay = before.IsOutageOpen ? SecondCauseAfter : default,
         };
         return Attribute(failure).ToList() is [_, ..] causes
             ? causes.SelectMany(cause => Escalate(cause, failure.Key.Kind))
@@ -144,9 +143,9 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         {
             Key = open?.Key ?? failure.Key with { Subject = subject },
             Scope = open?.Scope ?? OutageScope.Cluster,
-            IsAftermath = _isOutageOpen && open is null,
+            IsAftermath = before.IsOutageOpen && open is null,
             MinDelay =
-                !_isOutageOpen ? default
+                !before.IsOutageOpen ? default
                 : failure.Incident is { IsRecovery: true } ? Thresholds.StatisticsRefreshDelay
                 : ClientsRecoverWithin,
         };
@@ -154,7 +153,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
     /// could. One blobnode cannot, unless its IDC has no spare.</summary>
     private IEnumerable<PageCandidate> FindSecondCauses() =>
-        from incident in _isOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
+        from incident in before.IsOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
         let condition = ConditionKind.ClientsCannotWrite.No
         where !incident.IsFelt && incident.Explains(condition)
         where

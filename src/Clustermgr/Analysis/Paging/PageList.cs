@@ -14,5 +14,7 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
 
     internal DateTimeOffset? At { get; init; }
 
+    internal bool IsOutageOpen => Open.Any(page => page.Scope is not null);
+
     internal bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
 }

@@ -114,18 +114,29 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
     {
         var elapsed = Max(_now - before.At ?? default, default);
         var present = candidates.ToLookup(candidate => (candidate.Key, candidate.Trigger));
+        var absent = before.Timers.RemoveAll(timer => present.Contains((timer.Key, timer.Trigger)));
+
+        // An outage that has paged nobody yet keeps its time when the diagnosis moves it to another page.
+        var moved = before.IsOutageOpen ? [] : absent.RemoveAll(timer => timer.Away > TimeSpan.Zero);
         return
         [
             .. from same in present
-            let held = before.Timers.FirstOrDefault(timer => (timer.Key, timer.Trigger) == same.Key)?.Held
+            let fault = same.First()
+            let idc = fault.Condition.Subject.Idc
+            let held = before
+                .Timers.Where(timer => (timer.Key, timer.Trigger) == same.Key)
+                .Concat(
+                    moved.Where(timer => fault.Scope is not null && (timer.Trigger, timer.Idc) == (fault.Trigger, idc))
+                )
+                .Max(timer => (TimeSpan?)timer.Held)
             select new PageTimer(
-                same.Key.Key,
-                same.Key.Trigger,
-                (held < same.Min(GetDelay) && !before.IsOpen(same.Key.Key) ? held + elapsed : held) ?? default,
-                default
+                fault.Key,
+                fault.Trigger,
+                (held < same.Min(GetDelay) && !before.IsOpen(fault.Key) ? held + elapsed : held) ?? default,
+                default,
+                idc
             ),
-            .. from timer in before.Timers
-            where !present.Contains((timer.Key, timer.Trigger))
+            .. from timer in absent
             let away = timer.Away + (_evidence.CanSee(timer.Key.Kind) ? elapsed : default)
             where away <= GetTolerance(timer.Trigger)
             select timer with
