@@ -19,12 +19,14 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     public string[] Raises
     {
-        get => IsSetupMistake ? field : AddOutage(field);
+        get => HasNoOutage ? field : AddOutage(field);
         init;
     } = Raises;
 
-    /// <summary>A mistake in the configuration raises symptoms, and no Outage.</summary>
-    public bool IsSetupMistake { get; init; }
+    /// <summary>Symptoms fire without Outage if the configuration has a mistake, or delays their page.</summary>
+    public bool HasNoOutage { get; init; }
+
+    public PagingSettings Paging { get; init; } = PagingSettings.Default;
 
     /// <summary>Adds the Outage alert, which must fire exactly when one of its symptom alerts does.</summary>
     public static string[] AddOutage(string[] alerts) =>

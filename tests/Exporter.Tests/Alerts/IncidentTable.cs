@@ -143,7 +143,14 @@ internal static class IncidentTable
             "poll" => incident with { PollSeconds = Number() },
             "scan" => incident with { VolumeScan = TimeSpan.FromMinutes(1) },
             "cause" => incident with { Cause = value },
-            "no-outage" => incident with { IsSetupMistake = true },
+            "no-outage" => incident with { HasNoOutage = true },
+            "delayed" => incident with
+            {
+                Paging = new()
+                {
+                    Delays = incident.Paging.Delays.Add(Enum.Parse<PageTrigger>(value), TimeSpan.FromHours(1)),
+                },
+            },
             "access" => incident with { Access = true },
             "canary" => incident with { Canary = true },
             "simulated" => incident with { Simulated = true },

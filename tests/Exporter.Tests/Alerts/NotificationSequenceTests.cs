@@ -102,6 +102,21 @@ public sealed class NotificationSequenceTests
         }
     }
 
+    /// <summary>The rule of ClientsCannotWrite averages over all sidecars and few samples, and is sure before the
+    /// exporter is.</summary>
+    [Theory]
+    [InlineData("0:00 host z1 off", "beside step=10")]
+    [InlineData("2:00-2:20+0:30*14 writable 0", "beside")]
+    [InlineData("0:00-8:00 writable 0", "")]
+    public void FailingWritesNotifyOnce(string steps, string settings)
+    {
+        var pages = CompactRulesTests.Play(5, steps, settings).GetSentPages(Matrix.Rules);
+
+        Assert.Single(AlertmanagerModel.Shipped.Notify(pages, 300));
+        Assert.Equal(["ClientsCannotWrite", "Outage"], pages.Select(page => page.Alert).Order(StringComparer.Ordinal));
+        Assert.Equal(pages[0].From, pages[1].From);
+    }
+
     /// <summary>The group of a symptom outlives an outage, and keeps flushing at its own interval.</summary>
     [Fact]
     public void ASymptomNeverPagesBeforeTheOutageThatFollowsAnEarlierOne()

@@ -24,7 +24,7 @@ internal static class RecordedIncidents
             or "leader-killed"
             or "leadership-transfer" => ["DiskBroken"],
             "quorum-lost" => ["DiskBroken", "Outage", "QuorumLost"],
-            "disks-expired" => ["ClientsCannotWrite", "DiskBroken"],
+            "disks-expired" => ["ClientsCannotWrite", "DiskBroken", "Outage"],
             _ => [],
         };
 
@@ -36,7 +36,8 @@ internal static class RecordedIncidents
     {
         var input = new InputSeries(TimeSpan.FromSeconds(5));
         var second = 0;
-        foreach (var page in ReplayFixture.Of(name).EverySecond())
+        // disks-expired ends during its fault, one poll before the page.
+        foreach (var page in ReplayFixture.Of(name).EverySecond(beyond: name == "disks-expired" ? 5 : 0))
         {
             if (second++ % 5 == 0)
             {

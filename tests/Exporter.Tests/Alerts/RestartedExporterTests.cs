@@ -51,7 +51,7 @@ public sealed class RestartedExporterTests
 
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
-            incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0, IsSetupMistake: false }
+            incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0, HasNoOutage: false }
         );
 
     public static TheoryData<string> Direct =>

@@ -63,9 +63,10 @@ internal sealed class ReplayFixture : ILogEventSink
 
     /// <summary>Advances the clock second by second until the recording ends, and returns /metrics at each
     /// step.</summary>
-    public IEnumerable<Page> EverySecond()
+    /// <param name="beyond">Seconds after the end, in which the members repeat their last responses.</param>
+    public IEnumerable<Page> EverySecond(double beyond = 0)
     {
-        var end = Recording.Answers.Max(answer => answer.Done);
+        var end = Recording.Answers.Max(answer => answer.Done) + beyond;
         while (Now < end)
         {
             _clock.Advance(TimeSpan.FromSeconds(1));
