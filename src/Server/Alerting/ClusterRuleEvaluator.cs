@@ -34,7 +34,7 @@ internal sealed class ClusterRuleEvaluator(
     private const int MaxPastRuns = 100;
 
     /// <summary>A one-off check assumes that the polled state has lasted this long.</summary>
-    private const double OneOffCheckSeconds = 40;
+    private const double OneOffCheckSeconds = 125;
 
     /// <summary>Alerts that become active within this many seconds of startup may predate the exporter.</summary>
     private const double StartupWindowSeconds = 15;
@@ -64,8 +64,8 @@ internal sealed class ClusterRuleEvaluator(
         _readers = readers ?? rules;
     }
 
-    /// <summary>Evaluates the rules on a single poll, as if the polled state had lasted 40 s, because some rules need
-    /// half a minute of samples. Rules that detect a change over time cannot match.</summary>
+    /// <summary>Evaluates the rules on a single poll, as if the polled state had lasted, because some rules need
+    /// two minutes of samples. Rules that detect a change over time cannot match.</summary>
     /// <param name="all">All rules of the rules file.</param>
     public static AlertList EvaluateOnce(AlertRules all, ClusterAnalysis analysis)
     {

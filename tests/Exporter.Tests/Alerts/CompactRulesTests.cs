@@ -30,6 +30,10 @@ public sealed class CompactRulesTests
         "2:00 service PROXY off z0; 2:40 service PROXY on z0; 2:40 service PROXY off z1; 3:20 service PROXY on z1",
         ""
     )]
+    [InlineData(
+        "1:00 host 1 off; 4:00 host 1 on; 4:00 host 2 off; 7:00 host 2 on; 7:00 host 3 off; 10:00 host 3 on",
+        "canary"
+    )]
     public void RoutineWorkPagesNobody(string steps, string settings) =>
         Assert.Empty(Play(12, steps, settings).Evaluate(Matrix.Compact).Pages);
 
@@ -70,6 +74,15 @@ public sealed class CompactRulesTests
         );
 
         Assert.Equal((subject, failing?.AddSeconds(75)), (page?.Key.Subject, page?.Since));
+    }
+
+    [Fact]
+    public void WritesThatFailTwiceForDifferentReasonsPage()
+    {
+        var input = Play(6, "2:00-2:50 writable 0; 2:52 host 1 off; 3:00-4:00 writable 0; 3:50 host 1 on", "");
+
+        Assert.Equal("HostsDown", Assert.Single(input.GetSentPages(Matrix.Compact)).Alert);
+        Assert.Contains("Outage", input.Evaluate(Matrix.Rules).Alerts);
     }
 
     [Fact]

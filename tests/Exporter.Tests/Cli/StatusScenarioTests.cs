@@ -70,8 +70,7 @@ public sealed class StatusScenarioTests
         }
     }
 
-    /// <summary>A single poll must report the alert, although its rule requires the condition to last for half a
-    /// minute.</summary>
+    /// <summary>A single poll must report the alert, although its rule waits up to two minutes.</summary>
     [Fact]
     public void StatusReportsClientsCannotWriteFromASinglePoll()
     {

@@ -114,29 +114,22 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
     {
         var elapsed = Max(_now - before.At ?? default, default);
         var present = candidates.ToLookup(candidate => (candidate.Key, candidate.Trigger));
-        var absent = before.Timers.RemoveAll(timer => present.Contains((timer.Key, timer.Trigger)));
-
-        // An outage that has paged nobody yet keeps its time when the diagnosis moves it to another page.
-        var moved = before.IsOutageOpen ? [] : absent.RemoveAll(timer => timer.Away > TimeSpan.Zero);
         return
         [
             .. from same in present
-            let fault = same.First()
-            let idc = fault.Condition.Subject.Idc
+            // Until an outage has paged, the time that clients have failed counts, whatever it was blamed on.
+            let isShared = same.Key.Trigger == PageTrigger.ClientsCannotWrite && !before.IsOutageOpen
             let held = before
-                .Timers.Where(timer => (timer.Key, timer.Trigger) == same.Key)
-                .Concat(
-                    moved.Where(timer => fault.Scope is not null && (timer.Trigger, timer.Idc) == (fault.Trigger, idc))
-                )
+                .Timers.Where(timer => timer.Trigger == same.Key.Trigger && (isShared || timer.Key == same.Key.Key))
                 .Max(timer => (TimeSpan?)timer.Held)
             select new PageTimer(
-                fault.Key,
-                fault.Trigger,
-                (held < same.Min(GetDelay) && !before.IsOpen(fault.Key) ? held + elapsed : held) ?? default,
-                default,
-                idc
+                same.Key.Key,
+                same.Key.Trigger,
+                (held < same.Min(GetDelay) && !before.IsOpen(same.Key.Key) ? held + elapsed : held) ?? default,
+                default
             ),
-            .. from timer in absent
+            .. from timer in before.Timers
+            where !present.Contains((timer.Key, timer.Trigger))
             let away = timer.Away + (_evidence.CanSee(timer.Key.Kind) ? elapsed : default)
             where away <= GetTolerance(timer.Trigger)
             select timer with
