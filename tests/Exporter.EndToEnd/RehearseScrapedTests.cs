@@ -19,11 +19,6 @@ public sealed class RehearseScrapedTests
 
         Assert.Equal(("pages", "prod-z0-rehearsal"), (page.Receiver, page.Cluster));
         Assert.All(page.Alerts, alert => Assert.Equal("true", alert.Labels["rehearsal"]));
-        Assert.Contains(
-            "  QuorumLost (page) should fire: prod-z0-rehearsal: Writes at risk: quorum lost, 2 of 3 members are down\n",
-            rehearsal.Child.Output,
-            StringComparison.Ordinal
-        );
         // When the rehearsal ends, the simulated cluster recovers and the alerts must resolve.
         await Eventually.HoldsAsync(
             AlertChain.Patience,
@@ -34,6 +29,12 @@ public sealed class RehearseScrapedTests
                 ),
             () => rehearsal.Child,
             Ct
+        );
+        // The rehearsal evaluates the rules on its own schedule, so it may print this after the page.
+        Assert.Contains(
+            "  QuorumLost (page) should fire: prod-z0-rehearsal: Writes at risk: quorum lost, 2 of 3 members are down\n",
+            rehearsal.Child.Output,
+            StringComparison.Ordinal
         );
         await WaitForNotificationAsync(chain, rehearsal, notification => !notification.Firing);
         rehearsal.Child.Signal(PosixSignal.SIGINT);
