@@ -24,10 +24,13 @@ public sealed class ClusterState(ClusterAnalysis start, SteadyClock clock, Analy
         lock (_applying)
         {
             var before = _analysis;
+            var snapshot = answer(before.Snapshot);
             var after = _tracker.Advance(
                 before,
-                answer(before.Snapshot) with
+                snapshot with
                 {
+                    // A slow result can carry a time that is older than what was applied meanwhile.
+                    At = snapshot.At > before.Snapshot.At ? snapshot.At : before.Snapshot.At,
                     WallClockOffset = clock.WallClockOffset,
                 }
             );

@@ -200,6 +200,22 @@ public sealed class CompactRulesTests
     }
 
     [Fact]
+    public void ALateResultDoesNotReviveAMemberThatHasJustStopped()
+    {
+        ClusterAnalysis? stopped = null;
+        IncidentRun.Play(
+            IncidentTable.Create(["late", "1:00", "", "0:31 kill 2", "step=1"]),
+            watch: (at, analysis) =>
+                stopped ??= at.TotalSeconds > 20 && !analysis.Snapshot.Members[1].Up ? analysis : null
+        );
+        var state = new ClusterState(stopped!, new(new ManualClock()));
+
+        state.Apply(before => before with { At = before.At.AddSeconds(-3) });
+
+        Assert.Equal(0, state.Analysis.Raft.QuorumMargin);
+    }
+
+    [Fact]
     public void ATicketOfTheExporterIsDeliveredWithItsName()
     {
         var clock = new ManualClock();
