@@ -64,8 +64,8 @@ internal sealed class ClusterRuleEvaluator(
         _readers = readers ?? rules;
     }
 
-    /// <summary>Evaluates the rules on a single poll, as if the polled state had lasted, because some rules need
-    /// two minutes of samples. Rules that detect a change over time cannot match.</summary>
+    /// <summary>Evaluates the rules on a single poll, as if the polled state had lasted over two minutes, which
+    /// some rules need. Rules that detect a change over time cannot match.</summary>
     /// <param name="all">All rules of the rules file.</param>
     public static AlertList EvaluateOnce(AlertRules all, ClusterAnalysis analysis)
     {
