@@ -20,6 +20,9 @@ public enum ProcessFault
     /// <summary>The process works, but its /metrics answers 500.</summary>
     NoMetrics,
 
+    /// <summary>A gateway answers the blobnode's /metrics with a sign-in page and the status 200.</summary>
+    SignIn,
+
     /// <summary>The access service responds, but reaches no blobnode.</summary>
     Stranded,
 
@@ -68,6 +71,20 @@ public static class ProcessActions
         return matching.Count;
     }
 
+    /// <summary>Restarts a blobnode at another address, as enable_node_ip_change allows. The old address stays
+    /// registered, and stays in the units of volumes.</summary>
+    public static void MoveBlobnode(this SimulatedCluster cluster, string url, string newUrl)
+    {
+        cluster.KillBlobnode(url);
+        cluster.Update(() =>
+        {
+            var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
+            (host.FormerUrl, host.Url) = (url, newUrl);
+            host.SetSending(true, cluster.State.Now);
+            cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
+        });
+    }
+
     /// <summary>Whether packets from the exporter to the service are dropped.</summary>
     internal static bool Drops(this SimulationState state, SimulatedService service) =>
         service.Fault == ProcessFault.Blocked
@@ -101,7 +118,7 @@ public static class ProcessActions
     internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
     {
         var text = new StringBuilder(state.Access.Traffic.ListShardMetrics(blobnode, state.GetMountedDisks(blobnode)));
-        foreach (var disk in state.GetMountedDisks(blobnode))
+        foreach (var disk in state.Options.Version >= ServerVersion.V350 ? state.GetMountedDisks(blobnode) : [])
         {
             var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";
             disk.Device.WriteMetrics(text, labels, blobnode.Host, state.Now);

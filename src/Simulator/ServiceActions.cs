@@ -109,9 +109,10 @@ public static class ServiceActions
                 && shard >= Inspection.FirstDeleted
                     ? SimulatedAnswer.Error(651, "bid not found")
                     : SimulatedAnswer.Json(200, "{}"),
-                "/inspect/stat" when state.Options.Version == ServerVersion.Master => state.ListInspections(service),
+                "/inspect/stat" when state.Options.Version >= ServerVersion.Master => state.ListInspections(service),
                 "/metrics" when service.Fault == ProcessFault.NoMetrics => SimulatedAnswer.Empty(500),
-                "/metrics" when state.Options.Version >= ServerVersion.V35 => state.ListMetrics(service),
+                "/metrics" when service.Fault == ProcessFault.SignIn => new(200, "text/plain", "Sign in\n"u8.ToArray()),
+                "/metrics" => state.ListMetrics(service),
                 _ => SimulatedAnswer.UnknownPath,
             },
             { Name: SimulatedAccess.Service } => state.Access.Answer(service, request),

@@ -4,6 +4,8 @@ namespace ClustermgrSimulator;
 /// lock.</summary>
 internal sealed class SimulationState
 {
+    public const string ReadOnlyKey = "cluster_readonly";
+
     private const ulong RaftStream = 1,
         FleetStream = 2,
         VolumeStream = 3,
@@ -94,6 +96,12 @@ internal sealed class SimulationState
         Raft.OnLinksChanged();
     }
 
+    /// <summary>Since June 2026, a key of the cluster overrides the members' files once it is set.</summary>
+    public bool IsReadOnly(Member member) =>
+        Options.Version >= ServerVersion.Master2026 && Switches.TryGetValue(ReadOnlyKey, out var value)
+            ? value == "true"
+            : member.ReadOnly;
+
     /// <summary>Stores a task switch, or deletes it if the value is null. Returns false without a quorum.</summary>
     public bool SetSwitch(string key, string? value)
     {
@@ -123,7 +131,7 @@ internal sealed class SimulationState
         {
             ["space_stat"] = SpaceStat.Create(this, false, disk => Heartbeats.IsExpired(disk, member), error),
             ["shard_node_space_stat"] =
-                Options.Version == ServerVersion.Master ? SpaceStat.Create(this, true, _ => false, 0) : null,
+                Options.Version >= ServerVersion.Master ? SpaceStat.Create(this, true, _ => false, 0) : null,
         }.OmitNulls();
     }
 
@@ -209,8 +217,8 @@ internal sealed class SimulationState
             "blob_delete",
             "shard_repair",
             "volume_inspect",
-            .. version >= ServerVersion.V35 ? ["data_inspect"] : Array.Empty<string>(),
-            .. version == ServerVersion.Master
+            .. version >= ServerVersion.V350 ? ["data_inspect"] : Array.Empty<string>(),
+            .. version >= ServerVersion.Master
                 ? ["shard_disk_repair", "shard_node_blob_delete"]
                 : Array.Empty<string>(),
         ];
@@ -235,7 +243,7 @@ internal sealed class SimulationState
         {
             yield return new SimulatedService("BLOBNODE", host.Url, host.Idc);
             // Only on CubeFS master are workers separate services; in releases they run inside the blobnodes.
-            if (Options.Version == ServerVersion.Master)
+            if (Options.Version >= ServerVersion.Master)
             {
                 yield return new SimulatedService("WORKER", host.Url.Replace(":8889", ":9910"), host.Idc);
             }

@@ -46,8 +46,8 @@ public static class SimulatorCommands
         ("volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
-            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting, nometrics, stranded, overloaded or none: "
-                + "blobnode N, or a service",
+            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting, nometrics, signin, stranded, overloaded or "
+                + "none: blobnode N, or a service",
             ChangeProcess
         ),
         ("firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers", ChangeFirewall),
@@ -59,7 +59,7 @@ public static class SimulatorCommands
         ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
             "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, gated, "
-                + "stale, balanced, careless or erratic",
+                + "stale, balanced, careless, erratic, noapi, filtered or foreign",
             Access
         ),
         (

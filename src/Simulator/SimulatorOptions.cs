@@ -5,8 +5,18 @@ public enum ServerVersion
 {
     V32,
     V33,
+
+    /// <summary>v3.5.0, which cubefs-helm installs.</summary>
+    V350,
+
+    /// <summary>v3.5.1 to v3.5.3.</summary>
     V35,
+
+    /// <summary>The master branch of December 2025.</summary>
     Master,
+
+    /// <summary>The master branch of June 2026.</summary>
+    Master2026,
 }
 
 /// <summary>The initial state of a simulated cluster. The defaults describe a small production cluster.</summary>

@@ -18,21 +18,34 @@ internal sealed class ClientTraffic(SimulationState state)
         var isSecond = traits.HasFlag(AccessTraits.Balanced) && state.Now.Second / 20 == 1;
         var counters = Advance(isSecond ? $"second {host}" : host, out var requests);
         var mistakes = traits.HasFlag(AccessTraits.Careless) ? 10 * requests : 0;
-        counters.Respond("access.put", 200, requests * (1 - failedWrites));
-        counters.Respond("access.put", 500, requests * failedWrites);
-        counters.Respond("access.put", 466, mistakes);
-        counters.Respond("access.get", 200, requests + mistakes);
+        var (limited, oversized) = state.Options.Version <= ServerVersion.V350 ? (552, 553) : (429, 400);
+        Respond("access.put", 200, requests * (1 - failedWrites));
+        Respond("access.put", 500, requests * failedWrites);
+        Respond("access.put", 466, mistakes);
+        Respond("access.put", limited, mistakes);
+        Respond("access.put", oversized, mistakes);
+        Respond("access.get", 200, requests + mistakes);
         counters.Add(
             $"blobstore_access_download{{cluster=\"{state.Options.ClusterId}\",reason=\"-\",way=\"StatusOKError\"}}",
             (requests * failedReads) + mistakes
         );
-        return new(200, "text/plain", Encoding.UTF8.GetBytes(counters.Format()));
+        var body = Encoding.UTF8.GetBytes(counters.Format());
+        Respond("access.metrics", 200, 1);
+        return new(200, "text/plain", body);
+
+        void Respond(string api, int status, double count) =>
+            counters.Respond(
+                traits.HasFlag(AccessTraits.NoApi) ? "" : api,
+                status,
+                traits.HasFlag(AccessTraits.Filtered) && status == 200 ? 0 : count
+            );
     }
 
     /// <summary>A damaged disk fails each of its ten writes a second.</summary>
     public string ListShardMetrics(SimulatedService blobnode, IEnumerable<Disk> disks)
     {
         var counters = Advance(blobnode.Host, out var requests);
+        var api = state.Options.Version < ServerVersion.V350 ? "blobnode.shard" : "blobnode.shard.put";
         foreach (
             var disk in disks.Where(disk =>
                 PerSecond > 0 && disk is { Status: SimulatedDiskStatus.Normal, Readonly: false }
@@ -41,7 +54,7 @@ internal sealed class ClientTraffic(SimulationState state)
         {
             var writes = 10 * requests / PerSecond;
             counters.Respond(
-                "blobnode.shard.put",
+                api,
                 disk.Device.Fault switch
                 {
                     DiskFault.Damaged => 500,
@@ -50,7 +63,7 @@ internal sealed class ClientTraffic(SimulationState state)
                 },
                 writes
             );
-            counters.Respond("blobnode.shard.put", 604, blobnode.Fault == ProcessFault.Overloaded ? writes : 0);
+            counters.Respond(api, 604, blobnode.Fault == ProcessFault.Overloaded ? writes : 0);
         }
         return counters.Format();
     }

@@ -29,6 +29,15 @@ public enum AccessTraits
 
     /// <summary>A third of the writes fail for no visible reason; with Shared, in the other cluster.</summary>
     Erratic = 128,
+
+    /// <summary>metric_config.disable_api is set, so the counters do not name the request.</summary>
+    NoApi = 256,
+
+    /// <summary>metrics_filter leaves out all responses with a status of 2xx.</summary>
+    Filtered = 512,
+
+    /// <summary>Another program with /metrics listens at each address, such as CubeFS's master.</summary>
+    Foreign = 1024,
 }
 
 /// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on
@@ -69,6 +78,9 @@ internal sealed class SimulatedAccess(SimulationState state)
     public SimulatedAnswer Answer(SimulatedService service, SimulatedRequest request) =>
         (request.Method, request.Path) switch
         {
+            (_, var path) when Traits.HasFlag(AccessTraits.Foreign) => path == "/metrics"
+                ? new(200, "text/plain", "cfs_master_dataNodes_count 3\n"u8.ToArray())
+                : SimulatedAnswer.UnknownPath,
             (_, not ("/put" or "/get" or "/delete")) when Traits.HasFlag(AccessTraits.Gated) => Refused,
             (_, "/put" or "/putat") when service.Fault == ProcessFault.Stranded => Unexpected,
             ("POST", "/alloc") when !Traits.HasFlag(AccessTraits.Old) => Allocate(service, request),
@@ -283,7 +295,7 @@ internal sealed class SimulatedAccess(SimulationState state)
             ["cluster_id"] = id,
             ["capacity"] = 1L << 50,
             ["available"] = hasSpace ? 1L << 40 : 0,
-            ["readonly"] = state.Raft.Members.TrueForAll(member => member.ReadOnly),
+            ["readonly"] = state.Raft.Members.TrueForAll(state.IsReadOnly),
         };
 
     /// <summary>Returns a proxy in the access service's IDC if all proxies there are down, otherwise null.</summary>
@@ -306,7 +318,7 @@ internal sealed class SimulatedAccess(SimulationState state)
         }
         var choice = state.CreateRandom(MemberStream, (ulong)(state.Now.Ticks / SpacePollInterval.Ticks));
         var member = running[choice.NextInt(running.Count)];
-        return !member.ReadOnly && (long?)member.Space["space_stat"]?["writable_space"] > 0;
+        return !state.IsReadOnly(member) && (long?)member.Space["space_stat"]?["writable_space"] > 0;
     }
 
     private static SimulatedAnswer CreateServerError(string error) =>

@@ -56,7 +56,8 @@ internal sealed class ReadEndpoints(SimulationState state)
             $$"""{"mode_name":"{{name}}","min_size":{{min}},"max_size":{{max}},"size_ratio":0.5,"enable":{{(isEnabled ? "true" : "false")}}}""";
     }
 
-    public SimulatedAnswer DroppingList() => CreateDiskBatch(state.Inventory.Disks.FindAll(d => d.Dropping), 0);
+    public SimulatedAnswer DroppingList(Member member) =>
+        CreateDiskBatch(member, state.Inventory.Disks.FindAll(d => d.Dropping), 0);
 
     public SimulatedAnswer ServiceList() =>
         ListServices(state.Services.Where(service => service.Name != SimulatedAccess.Service && service.IsRegistered));
@@ -88,7 +89,9 @@ internal sealed class ReadEndpoints(SimulationState state)
                 ["compact"] = false,
                 ["host"] = "",
             };
-        return SimulatedAnswer.Json(new JsonObject { ["volume_unit_infos"] = new JsonArray([.. units]) });
+        return SimulatedAnswer.Json(
+            new JsonObject { ["volume_unit_infos"] = new JsonArray([.. units.Select(OmitEmpty)]) }
+        );
     }
 
     public SimulatedAnswer VolumeList(Member member, SimulatedRequest request)
@@ -108,7 +111,7 @@ internal sealed class ReadEndpoints(SimulationState state)
             : CreateVolumeBatch(member, state.Volumes.All.FindAll(v => v.Status == status), 0);
     }
 
-    public SimulatedAnswer DiskList(List<Disk> disks, SimulatedRequest request)
+    public SimulatedAnswer DiskList(Member member, List<Disk> disks, SimulatedRequest request)
     {
         var status = request.Number("status");
         var idc = request.Text("idc");
@@ -133,10 +136,10 @@ internal sealed class ReadEndpoints(SimulationState state)
                 ? found.OrderBy(d => d.Id.ToString(CultureInfo.InvariantCulture), StringComparer.Ordinal)
                 : found;
         var page = ordered.SkipWhile(d => marker != 0 && d.Id != marker).Skip(marker == 0 ? 0 : 1).Take(count).ToList();
-        return CreateDiskBatch(page, page.LastOrDefault()?.Id ?? 0);
+        return CreateDiskBatch(member, page, page.LastOrDefault()?.Id ?? 0);
     }
 
-    private SimulatedAnswer CreateDiskBatch(List<Disk> disks, ulong marker)
+    private SimulatedAnswer CreateDiskBatch(Member member, List<Disk> disks, ulong marker)
     {
         state.Inventory.FillTo(state.Now);
         // For an empty result, v3.3 was observed to return an empty list, and master null.
@@ -144,14 +147,17 @@ internal sealed class ReadEndpoints(SimulationState state)
         return SimulatedAnswer.Json(
             new JsonObject
             {
-                ["disks"] = isNull ? null : new JsonArray([.. disks.Select(CreateDisk)]),
+                ["disks"] = isNull ? null : new JsonArray([.. disks.Select(disk => CreateDisk(member, disk))]),
                 ["marker"] = marker,
             }
         );
     }
 
-    private JsonObject CreateDisk(Disk disk)
+    private JsonObject CreateDisk(Member member, Disk disk)
     {
+        // Until its first heartbeat arrives, a restarted member lists a disk as it was registered: empty.
+        var isHeard =
+            state.Now >= disk.Host.GetNextHeartbeat(member.StartedAt, state.Options.Timings.HeartbeatInterval);
         var version = state.Options.Version;
         return new JsonObject
         {
@@ -167,13 +173,13 @@ internal sealed class ReadEndpoints(SimulationState state)
             ["disk_set_id"] = version >= ServerVersion.V33 ? 2 : null,
             ["node_id"] = version >= ServerVersion.V33 ? disk.NodeId : null,
             ["disk_id"] = disk.Id,
-            ["used"] = disk.Used,
-            ["free"] = disk.Free,
+            ["used"] = isHeard ? disk.Used : 0,
+            ["free"] = isHeard ? disk.Free : disk.Size,
             ["size"] = disk.Size,
             ["max_chunk_cnt"] = disk.MaxChunks,
-            ["free_chunk_cnt"] = disk.FreeChunks,
-            ["used_chunk_cnt"] = disk.UsedChunks,
-            ["oversold_free_chunk_cnt"] = version == ServerVersion.Master ? 0 : null,
+            ["free_chunk_cnt"] = isHeard ? disk.FreeChunks : disk.MaxChunks,
+            ["used_chunk_cnt"] = isHeard ? disk.UsedChunks : 0,
+            ["oversold_free_chunk_cnt"] = version >= ServerVersion.Master ? 0 : null,
         }.OmitNulls();
     }
 
@@ -198,16 +204,28 @@ internal sealed class ReadEndpoints(SimulationState state)
             ["used"] = volume.Used,
             ["create_by_node_id"] = 1,
         });
-        return SimulatedAnswer.Json(new JsonObject { ["volumes"] = new JsonArray([.. rows]), ["marker"] = marker });
+        return SimulatedAnswer.Json(
+            new JsonObject { ["volumes"] = new JsonArray([.. rows.Select(OmitEmpty)]), ["marker"] = marker }
+        );
 
         static JsonObject CreateUnit(Volume volume, Disk disk, int index) =>
             new()
             {
                 ["vuid"] = GetUnitId(volume, index),
                 ["disk_id"] = disk.Id,
-                ["host"] = disk.Host.Url,
+                ["host"] = disk.Host.FormerUrl ?? disk.Host.Url,
             };
     }
+
+    /// <summary>Since June 2026, volumes and units are protocol buffers, whose JSON leaves out empty values.</summary>
+    private JsonObject OmitEmpty(JsonObject row) =>
+        state.Options.Version < ServerVersion.Master2026
+            ? row
+            : new(
+                from entry in row
+                where entry.Value!.ToJsonString() is not ("0" or "false" or "\"\"")
+                select KeyValuePair.Create(entry.Key, (JsonNode?)entry.Value!.DeepClone())
+            );
 
     private SimulatedAnswer ListServices(IEnumerable<SimulatedService> services)
     {

@@ -63,17 +63,22 @@ internal sealed class Router(SimulationState state)
         {
             ("GET", "/stat") => Stat(pending, member),
             ("GET", "/config/get") => Read(() => _reads.ConfigGet(request)),
-            ("GET", "/disk/list") => Read(() => _reads.DiskList(inventory.Disks, request)),
-            ("GET", "/disk/droppinglist") => Read(_reads.DroppingList),
+            ("GET", "/disk/list") => Read(() => _reads.DiskList(member, inventory.Disks, request)),
+            ("GET", "/disk/droppinglist") => Read(() => _reads.DroppingList(member)),
             ("GET", "/service/list") => Read(_reads.ServiceList),
             ("GET", "/service/get") => Read(() => _reads.ServiceGet(member, request)),
             ("GET", "/volume/unit/list") => Read(() => _reads.UnitList(request)),
             ("GET", "/volume/list") => Read(() => _reads.VolumeList(member, request)),
             ("GET", "/v2/volume/list") => Read(() => _reads.VolumeListV2(member, request)),
-            ("GET", "/shardnode/disk/list") when state.Options.Version == ServerVersion.Master => Read(() =>
-                _reads.DiskList(inventory.ShardnodeDisks, request)
+            ("GET", "/shardnode/disk/list") when state.Options.Version >= ServerVersion.Master => Read(() =>
+                _reads.DiskList(member, inventory.ShardnodeDisks, request)
             ),
             ("POST", "/config/set") => Write(_ => _writes.ConfigSet(request)),
+            ("POST", "/cluster/set") when state.Options.Version >= ServerVersion.Master2026 => Write(_ =>
+                state.SetSwitch(SimulationState.ReadOnlyKey, request.Text("readonly"))
+                    ? SimulatedAnswer.Empty(200)
+                    : SimulatedAnswer.ProposeError
+            ),
             ("POST", "/config/delete") => Write(_ => _writes.ConfigDelete(request)),
             ("POST", "/service/unregister") => Write(_ => _writes.ServiceUnregister(request)),
             ("POST", "/volume/unlock") => Write(_ => _writes.VolumeUnlock(request)),

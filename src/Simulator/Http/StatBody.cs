@@ -9,7 +9,7 @@ internal static class StatBody
         var stat = new JsonObject
         {
             ["leader_host"] = state.Raft.Find(member.Leader)?.HttpHost ?? "",
-            ["read_only"] = member.ReadOnly,
+            ["read_only"] = state.IsReadOnly(member),
             ["raft_status"] = CreateRaft(state, member, random),
         };
         foreach (var (name, space) in member.Space)
@@ -29,7 +29,11 @@ internal static class StatBody
             ["active_volume"] = state.Volumes.Count(VolumeStatus.Active),
             ["lock_volume"] = state.Volumes.Count(VolumeStatus.Lock),
             ["unlocking_volume"] = state.Volumes.Count(VolumeStatus.Unlocking),
-        };
+            ["writable_space"] =
+                state.Options.Version >= ServerVersion.Master2026
+                    ? state.Volumes.All.Sum(volume => Volume.Size - volume.Used)
+                    : null,
+        }.OmitNulls();
         return stat;
     }
 
@@ -58,7 +62,7 @@ internal static class StatBody
         return raft;
 
         string Name(string released) =>
-            version == ServerVersion.Master ? JsonNamingPolicy.SnakeCaseLower.ConvertName(released) : released;
+            version >= ServerVersion.Master ? JsonNamingPolicy.SnakeCaseLower.ConvertName(released) : released;
 
         JsonObject CreatePeer(ulong id, Progress peer)
         {

@@ -51,6 +51,9 @@ internal sealed class Blobnode(string url, string idc, string rack)
 {
     public string Url { get; set; } = url;
 
+    /// <summary>The address before a move; null if the blobnode has not moved.</summary>
+    public string? FormerUrl { get; set; }
+
     /// <summary>Whether clients are unable to connect to the blobnode.</summary>
     public bool IsBlocked { get; set; }
     public string Idc => idc;

@@ -24,7 +24,7 @@ internal sealed class Inspection
     public void WriteMetrics(StringBuilder text, string diskLabels, ServerVersion version, IEnumerable<uint> volumes)
     {
         const string Name = "blobstore_blobnode_data_inspect";
-        if (version == ServerVersion.Master)
+        if (version >= ServerVersion.Master)
         {
             text.Append(CultureInfo.InvariantCulture, $"{Name}{{{diskLabels}}} {_damaged}\n");
             return;

@@ -13,7 +13,7 @@ internal static class SpaceStat
     public static JsonObject Create(SimulationState state, bool shardnodes, Func<Disk, bool> expired, long chunkError)
     {
         var (options, inventory) = (state.Options, state.Inventory);
-        var master = options.Version == ServerVersion.Master;
+        var master = options.Version >= ServerVersion.Master;
         var disks = shardnodes ? inventory.ShardnodeDisks : inventory.Disks.FindAll(disk => !IsLeftOut(disk));
         var normal = disks.FindAll(disk => disk.Status == SimulatedDiskStatus.Normal);
         var available = normal.FindAll(disk => !disk.Readonly);
@@ -42,6 +42,9 @@ internal static class SpaceStat
             options.Version == ServerVersion.V35
             && (disk.Dropping || disk.Status is SimulatedDiskStatus.Repaired or SimulatedDiskStatus.Dropped);
 
+        bool HasFreeChunks(Disk disk) =>
+            options.Version < ServerVersion.Master2026 || disk.Status == SimulatedDiskStatus.Normal;
+
         // CubeFS master omits these counts when they are 0.
         JsonNode? Count(long value) => master && value == 0 ? null : value;
 
@@ -54,7 +57,7 @@ internal static class SpaceStat
                 : ("chunk", here.Sum(disk => disk.MaxChunks));
             var freeUnits = shardnodes
                 ? units * 3 / 4
-                : Math.Clamp(here.Sum(disk => disk.FreeChunks) + chunkError, 0, units);
+                : Math.Clamp(here.Where(HasFreeChunks).Sum(disk => disk.FreeChunks) + chunkError, 0, units);
             return new JsonObject
             {
                 ["idc"] = idc,
