@@ -118,13 +118,14 @@ public sealed class DiskIoCollector(
             var failures = counters is null ? _attempts.GetValueOrDefault(host).Failures + 1 : 0;
             _attempts[host] = (at, failures);
             records =
-                counters is not null ? records.Add(host, counters, at)
+                counters is not null ? Add(records, host, counters, at)
                 : failures >= config.StaleAfter
                     ? KeepVerdicts(records with { BeganAt = records.BeganAt ?? at }, host, failure!)
                 : records;
         }
         foreach (var host in state.Snapshot.Hosts.Suspects.Where(host => host.Probes.Verdict > ProbeOutcome.Answers))
         {
+            records = records with { Shards = records.Shards.Remove(host.Url) };
             records = KeepVerdicts(records, host.Url, "its blobnode does not respond");
         }
         if (records != Records)
@@ -181,27 +182,45 @@ public sealed class DiskIoCollector(
         disk.BadShards = deleted.Count(shard => !shard.Value);
     }
 
+    /// <summary>Adds a sample. A response without a disk's counters is no measurement of that disk, whatever its
+    /// status.</summary>
+    private DiskIoRecords Add(DiskIoRecords records, string host, BlobnodeCounters counters, DateTimeOffset at)
+    {
+        var unmeasured = records
+            .ByHost.GetValueOrDefault(host, [])
+            .Where(io => counters.Disks.GetValueOrDefault(io.Id)?.HasOperations is not true)
+            .Where(io => (DiskHealthRules.IsHung(io) || IsSlow(io)) && !state.Snapshot.Disks.HasLeftService(io.Id));
+        return records.Add(
+            host,
+            counters,
+            at,
+            [.. unmeasured.Select(io => KeepVerdict(io, "/metrics has no counters of the disk"))]
+        );
+    }
+
     /// <summary>Drops the samples of a host that cannot be read, except the evidence against faulty disks: only a new
     /// measurement clears a verdict.</summary>
     private DiskIoRecords KeepVerdicts(DiskIoRecords records, string host, string failure)
     {
         var known = records.ByHost.GetValueOrDefault(host, []);
-        records = records with { Shards = records.Shards.Remove(host) };
         if (known.All(io => io.ReadFailure == failure))
         {
             return records;
         }
-        var kept =
-            from io in known
-            let isHung = DiskHealthRules.IsHung(io)
-            let isSlow = state.Analysis.Storage.Health.Get(DiskHealth.Slow).Any(disk => disk.Id == io.Id)
-            where isHung || isSlow || io.Damage is not null
-            select io with
-            {
-                ReadFailure = failure,
-                Stalls = isHung ? io.Stalls : [],
-                Last = isSlow ? io.Last : null,
-            };
+
+        var kept = known
+            .Where(io => DiskHealthRules.IsHung(io) || IsSlow(io) || io.Damage is not null)
+            .Select(io => KeepVerdict(io, failure));
         return records with { ByHost = records.ByHost.SetItem(host, [.. kept]) };
     }
+
+    private DiskIo KeepVerdict(DiskIo io, string failure) =>
+        io with
+        {
+            ReadFailure = failure,
+            Stalls = DiskHealthRules.IsHung(io) ? io.Stalls : [],
+            Last = IsSlow(io) ? io.Last : null,
+        };
+
+    private bool IsSlow(DiskIo io) => state.Analysis.Storage.Health.Get(DiskHealth.Slow).Any(disk => disk.Id == io.Id);
 }

@@ -31,6 +31,12 @@ public sealed class ListScanner<TBatch, TScan>(
 
     public int MaxFailures { get; init; } = int.MaxValue;
 
+    /// <summary>The number of failures from which a response that cannot be parsed ends the scan.</summary>
+    public int MaxRejections { get; set; } = int.MaxValue;
+
+    /// <summary>Why the last request failed; null if it succeeded, or if no member could be queried.</summary>
+    public string? Failure { get; private set; }
+
     /// <summary>Returns null if the list exceeds the size limits or too many requests fail.</summary>
     public async Task<TScan?> ScanAsync(Action<TBatch, TScan>? onBatch, CancellationToken ct)
     {
@@ -48,6 +54,7 @@ public sealed class ListScanner<TBatch, TScan>(
                 markers.Clear();
             }
             var answer = SelectMember(turn) is { } member ? await readBatch(member, marker, ct) : default;
+            Failure = answer.Value is null ? answer.Detail : null;
             // A repeated marker would loop forever, so it counts as a failure. A decreasing marker is valid: in
             // filtered lists, clustermgr sorts IDs as text.
             if (
@@ -57,7 +64,8 @@ public sealed class ListScanner<TBatch, TScan>(
             {
                 // Switch to the next member for the rest of the scan.
                 (failures, turn) = (failures + 1, turn + 1);
-                if (failures == MaxFailures)
+                var isRejected = answer.Outcome == Outcome.Invalid && failures >= MaxRejections;
+                if (failures == MaxFailures || isRejected)
                 {
                     break;
                 }

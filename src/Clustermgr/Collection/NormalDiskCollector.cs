@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;
@@ -11,13 +12,29 @@ namespace Clustermgr.Collection;
 public sealed class NormalDiskCollector(ClusterCollector cluster)
 {
     private const int MaxDiskFailures = 3;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(20);
+
+    private (DateTimeOffset At, int Blobnodes) _lastScan;
+
+    /// <summary>Whether the last list came from a member that has just restarted. Until a disk's first heartbeat, a
+    /// member lists the chunk counts of its database, which can be as old as the disk.</summary>
+    private bool _wasTooEarly;
+
+    /// <summary>Whether to list the disks again before the interval is over. A new address may be that of a blobnode
+    /// that has moved.</summary>
+    public bool IsDue =>
+        cluster.Clock.Now - _lastScan.At >= RetryInterval
+        && (_wasTooEarly || (_lastScan.Blobnodes > 0 && CountBlobnodes() > _lastScan.Blobnodes));
 
     /// <summary>Lists all normal disks into the snapshot. Returns false if the scan was aborted.</summary>
     /// <param name="isUrgent">True to read without pauses, and to abort at the first failure.</param>
     public async Task<bool> CollectAsync(bool isUrgent, CancellationToken ct)
     {
         var (share, failures) = isUrgent ? (ScanShare.Urgent, 1) : (ScanShare.Background, MaxDiskFailures);
-        if (await CreateHostScanner(share, failures).ScanAsync(null, ct) is not { } hosts)
+        var blobnodes = CountBlobnodes();
+        var hosts = await ScanAsync(share, failures, null, ct);
+        _lastScan = (cluster.Clock.Now, blobnodes > 0 ? blobnodes : hosts?.Hosts.Count ?? 0);
+        if (hosts is null)
         {
             return false;
         }
@@ -32,15 +49,16 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
         var isComplete =
             await cluster.Disks.CollectAsync(ct) && DiskStates.Listed.All(cluster.State.Snapshot.Disks.IsWhole);
         var disks = new List<DiskReading>();
-        var hosts = await CreateHostScanner(share, MaxDiskFailures)
-            .ScanAsync(
-                (batch, _) =>
-                {
-                    disks.AddRange(batch.Disks);
-                    onProgress(disks.Count);
-                },
-                ct
-            );
+        var hosts = await ScanAsync(
+            share,
+            MaxDiskFailures,
+            (batch, _) =>
+            {
+                disks.AddRange(batch.Disks);
+                onProgress(disks.Count);
+            },
+            ct
+        );
         if (hosts is null)
         {
             return null;
@@ -48,12 +66,6 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
         cluster.State.Apply(before => before.Apply(hosts));
         return DiskInventory.Create(cluster.State.Analysis.Storage, disks, hosts) with { IsComplete = isComplete };
     }
-
-    private ListScanner<DiskBatch, HostChunks> CreateHostScanner(double share, int maxFailures) =>
-        new(ListWritableDisksAsync, at => new HostChunks(at, at), cluster.State, cluster.Clock, share)
-        {
-            MaxFailures = maxFailures,
-        };
 
     /// <summary>Reads a batch of normal disks, and marks dropping disks as read-only: they accept no writes, but the
     /// list does not show that. Fails until the dropping disks are known.</summary>
@@ -68,6 +80,12 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
         {
             return answer;
         }
+
+        _wasTooEarly = answer.At - cluster.State.Snapshot.Members[member].RefusedAt < MemberAnalysis.HeartbeatsWithin;
+        if (_wasTooEarly)
+        {
+            return default;
+        }
         var dropping = cluster
             .State.Snapshot.Disks.All.Where(disk => disk.IsDropping)
             .Select(disk => disk.Disk.Id)
@@ -75,4 +93,31 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
         var disks = batch.Disks.Select(disk => dropping.Contains(disk.Id) ? disk with { Readonly = true } : disk);
         return answer with { Value = batch with { Disks = [.. disks] } };
     }
+
+    /// <summary>Null if the scan was aborted. A restart that was not seen shows in a list without any chunk.</summary>
+    private async Task<HostChunks?> ScanAsync(
+        double share,
+        int maxFailures,
+        Action<DiskBatch, HostChunks>? onBatch,
+        CancellationToken ct
+    )
+    {
+        var hosts = await new ListScanner<DiskBatch, HostChunks>(
+            ListWritableDisksAsync,
+            at => new(at, at),
+            cluster.State,
+            cluster.Clock,
+            share
+        )
+        {
+            MaxFailures = maxFailures,
+        }.ScanAsync(onBatch, ct);
+        _wasTooEarly |=
+            hosts is { Hosts.IsEmpty: false }
+            && hosts.Hosts.Values.All(host => host.Used == 0)
+            && cluster.State.Snapshot.RecentStatistics?.Volumes?.Total > 0;
+        return _wasTooEarly ? null : hosts;
+    }
+
+    private int CountBlobnodes() => cluster.State.Snapshot.Hosts.All.Count(host => host.IsBlobnode);
 }

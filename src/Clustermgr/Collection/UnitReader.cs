@@ -55,7 +55,9 @@ public sealed class UnitReader(ClusterCollector cluster)
             {
                 return false;
             }
-            onBatch(batch with { Volumes = [.. batch.Volumes.Where(volume => left.Remove(volume.Id))] });
+            var wanted = batch.Volumes.Where(volume => left.Remove(volume.Id));
+            var disks = cluster.State.Snapshot.LastHostChunks;
+            onBatch(batch with { Volumes = [.. wanted.Select(volume => volume.Locate(disks))] });
             await cluster.Clock.DelayAsync(ScanShare.GetPause(took, ScanShare.Interactive), ct);
         }
         return true;

@@ -105,12 +105,14 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                     return answer;
                 }
 
-                var volumes = batch.Volumes.Select(volume =>
-                    volume with
-                    {
-                        Damage = analysis.Volumes.Evaluate(volume, trustsScore: !isDistorted),
-                    }
-                );
+                var volumes = batch
+                    .Volumes.Select(volume => volume.Locate(analysis.Snapshot.LastHostChunks))
+                    .Select(volume =>
+                        volume with
+                        {
+                            Damage = analysis.Volumes.Evaluate(volume, trustsScore: !isDistorted),
+                        }
+                    );
                 return answer with { Value = batch with { Volumes = [.. volumes] } };
             },
             at => new VolumeScan(at, at),

@@ -262,6 +262,11 @@ public static class Messages
 
     public static Message ReachMember(Message names) => Of($"Restore connectivity from the exporter to {names}.");
 
+    public static Message OpenCluster(Message names) =>
+        Of(
+            $"Send POST /cluster/set?readonly=false to a member. If it answers 404, set readonly to false in the files of {names}, and restart one after the other."
+        );
+
     public static Message OpenMembers(Message names) =>
         Of($"Set readonly to false in the files of {names}, and restart one after the other.");
 
@@ -352,7 +357,7 @@ public static class Messages
 
     public static Message Wait(Message reason) => Of($"Wait: {reason}.");
 
-    public static Message WaitForSafeRestart => Of($"clearing readonly takes a restart, which is not safe yet");
+    public static Message WaitForSafeRestart => Of($"clearing readonly can take a restart, which is not safe yet");
     public static Message WaitForVolumeRelease => Of($"units move once the proxies release their volumes");
     public static Message WaitForElection => Of($"an election takes up to 40 s");
     public static Message WaitForRefresh => Of($"clustermgr refreshes disk status within 5 minutes");
@@ -417,6 +422,15 @@ public static class Messages
 
     public static Message AccessIsBalanced(string access) =>
         Of($"{access} is a load balancer, whose counters jump between processes: list each access service");
+
+    public static Message AccessIsForeign(string access) =>
+        Of($"{access} is not an access service: check the address and the port");
+
+    public static Message AccessHidesApi(string access) =>
+        Of($"{access} does not tell writes from reads: remove disable_api from its auditlog.metric_config");
+
+    public static Message AccessHidesSuccesses(string access) =>
+        Of($"{access} does not count successful requests: remove metrics_filter from its auditlog");
 
     public static Message AccessIsShared(string access) =>
         Of($"{access} serves several clusters, and does not count them separately: use a canary");

@@ -41,12 +41,15 @@ internal static class MetricLines
     }
 
     /// <summary>Reads a line that counts a service's responses. The status is 0 for any other line.</summary>
-    public static (int Status, long Count) FindResponses(ReadOnlySpan<byte> line, ReadOnlySpan<byte> api) =>
-        line.StartsWith("service_response_code{"u8)
-        && FindLabel(line, "api=\""u8).EndsWith(api)
-        && int.TryParse(FindLabel(line, "code=\""u8), out var status)
+    /// <param name="api">The name of the request, such as access.put.</param>
+    public static (int Status, long Count) FindResponses(ReadOnlySpan<byte> line, out ReadOnlySpan<byte> api)
+    {
+        var isResponse = line.StartsWith("service_response_code{"u8);
+        api = isResponse ? FindLabel(line, "api=\""u8) : [];
+        return isResponse && int.TryParse(FindLabel(line, "code=\""u8), out var status)
             ? (status, (long)(FindValue(line) ?? 0))
             : default;
+    }
 
     /// <returns>The length of the incomplete last line, which is moved to the start of the buffer.</returns>
     private static int Split(Span<byte> buffer, Action<ReadOnlySpan<byte>> parse)

@@ -52,12 +52,11 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             Query = Query,
             ExternalUrl = site.Page?.AbsoluteUri.TrimEnd('/') ?? "",
         };
-        var quoted = CreateContext(
-            alert.Labels.Pairs.ToDictionary(label => label.Key, label => ShellText.Quote(label.Value)),
-            alert.Value,
-            at,
-            site.ExternalLabels
-        );
+        var quoted = alert.Labels.Pairs.ToDictionary(label => label.Key, label => ShellText.Quote(label.Value));
+        var forShell = CreateContext(quoted, alert.Value, at, site.ExternalLabels) with
+        {
+            Query = text => RuleEvaluator.Query(quoted.Aggregate(text, Unquote), at),
+        };
         string? title = null;
         var command = alert.Rule.Annotations.FirstOrDefault(text => text.Key == CommandAnnotation).Value;
         return new([
@@ -71,7 +70,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             ),
         ])
         {
-            Command = command is null ? "" : Render(command, quoted),
+            Command = command is null ? "" : Render(command, forShell),
             Failure = context.Failure,
             IncidentTitle = title,
             HasRange = parts.Exists(part => part is RangeExpression),
@@ -81,6 +80,10 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
                 ? null
                 : [.. parts.OfType<Selector>().Select(selector => selector.Metric).Distinct()],
         };
+
+        // A query must match the label's own value, not its form for the shell.
+        string Unquote(string query, KeyValuePair<string, string> label) =>
+            query.Replace(GoText.Quote(label.Value), GoText.Quote(alert.Labels[label.Key]), StringComparison.Ordinal);
 
         List<QueryRow> Query(string text)
         {

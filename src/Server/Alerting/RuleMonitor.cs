@@ -87,7 +87,7 @@ internal sealed class RuleMonitor : BackgroundService
                     cluster.UseRules(_rules.ClusterRules);
                 }
             }
-            if (_outbox.Config is null && config is not null)
+            if (!_configured.Task.IsCompleted)
             {
                 Restore(config, senders);
             }
@@ -288,16 +288,15 @@ internal sealed class RuleMonitor : BackgroundService
         return alerts;
     }
 
-    private void Restore(AlertingConfig config, ImmutableArray<AlertmanagerSender> senders)
+    private void Restore(AlertingConfig? config, ImmutableArray<AlertmanagerSender> senders)
     {
         var now = ElapsedSeconds;
         var wall = _services.Time.GetUtcNow();
-        // If a reload enabled alerting, clusters have already been evaluated, and that state is newer than the file.
-        if (_clusters.Count > 0 || _file?.Load(wall) is not { } saved)
+        if (_file?.Load(wall) is not { } saved)
         {
             return;
         }
-        if (saved.Sends)
+        if (saved.Sends && config is not null)
         {
             _services.ExporterMetrics.AssumeNeverScraped();
         }
@@ -307,7 +306,7 @@ internal sealed class RuleMonitor : BackgroundService
         {
             foreach (var sender in senders)
             {
-                sender.Restore([.. saved.GetDelivered(sender.Name, config)]);
+                sender.Restore([.. saved.GetDelivered(sender.Name, config!)]);
             }
             saved.Restore(
                 _rules.All,

@@ -24,7 +24,7 @@ internal sealed class PeerFile(StorageDirectory storage)
         {
             return
                 storage.Read(Name, MaxBytes) is [_, ..] text
-                && JsonSerializer.Deserialize(text, FoundPeersJson.Default.FoundPeers)
+                && StoredJson.Read(text, FoundPeersJson.Default.FoundPeers)
                     is { Version: Version, Others.IsDefault: false } found
                 && found.Own == $"{own.Url}"
                 && found.Others.All(peer => peer?.Name is not null && Uri.TryCreate(peer.Url, UriKind.Absolute, out _))

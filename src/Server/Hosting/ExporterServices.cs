@@ -90,6 +90,9 @@ internal static class ExporterServices
                 (all, setup) => new FaultFile(all.Get<StorageDirectory>(), all.Get<ClusterRegistry>(), setup.Time)
             );
             Add<IHostedService>(
+                (all, setup) => new ProcessFile(all.Get<StorageDirectory>(), all.Get<ClusterRegistry>(), setup.Time)
+            );
+            Add<IHostedService>(
                 (all, setup) =>
                     new HistoryFiles(
                         all.Get<StorageDirectory>(),

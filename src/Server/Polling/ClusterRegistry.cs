@@ -73,6 +73,8 @@ internal sealed class ClusterRegistry(
 
     public IncidentArchive Incidents { get; } = new(time);
 
+    public ProcessLists Processes { get; } = new();
+
     /// <summary>The faults that the previous process saved, until the first pollers have taken them over.</summary>
     public ImmutableArray<SavedFaults> Restored { private get; set; } = [];
 

@@ -53,7 +53,8 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         yield return new(
             HostChunks.ScanInterval,
             ct => cluster.NormalDisks.CollectAsync(isUrgent: false, ct),
-            ShouldCatchUp
+            (hasSucceeded, early) =>
+                (!IsQuorumInDoubt && cluster.NormalDisks.IsDue) || ShouldCatchUp(hasSucceeded, early)
         );
         yield return new(config.ServiceInterval, cluster.Services.CollectAsync, When(AreHeartbeatsDue));
         if (cluster.Schedulers is { } schedulers)

@@ -10,4 +10,5 @@ namespace ClustermgrExporter.Storage;
     RespectRequiredConstructorParameters = true
 )]
 [JsonSerializable(typeof(FaultDocument))]
+[JsonSerializable(typeof(ProcessDocument))]
 internal sealed partial class FaultJson : JsonSerializerContext;

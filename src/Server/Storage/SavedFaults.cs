@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Members;
@@ -21,6 +22,19 @@ internal sealed record SavedFaults(
     MemberFault? MemberFault = null
 )
 {
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(3650);
+
+    /// <summary>False if a value would overflow a calculation, or names nothing.</summary>
+    [JsonIgnore]
+    public bool IsPlausible =>
+        Hangs
+            .Values.Concat(Pages.Select(page => page.HoldDown))
+            .Concat(Timers.SelectMany(timer => new[] { timer.Held, timer.Away }))
+            .All(duration => duration >= TimeSpan.Zero && duration < MaxDuration)
+        && Pages.Select(page => page.Key).Concat(Timers.Select(timer => timer.Key)).All(key => Enum.IsDefined(key.Kind))
+        && Pages.DistinctBy(page => page.Key).Count() == Pages.Length
+        && Pages.All(page => page.Scope is not { } scope || Enum.IsDefined(scope));
+
     public static SavedFaults From(ClusterAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;

@@ -15,9 +15,6 @@ namespace ClustermgrExporter.Web;
 /// metrics.</summary>
 internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions options)
 {
-    /// <summary>How long a cluster whose processes are unknown holds back the targets of the others.</summary>
-    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(15);
-
     public Task ServeAsync(HttpContext context)
     {
         if (context.Request.Query.TryGetValue("role", out var role))
@@ -65,16 +62,7 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
     /// <summary>/sd?role=: one target per CubeFS process of that role. Processes that are down stay listed.</summary>
     private Task ServeRoleAsync(HttpContext context, string role)
     {
-        if (
-            role
-            is not (
-                "clustermgr"
-                or "access"
-                or ServiceRecord.Blobnode
-                or ServiceRecord.Proxy
-                or ServiceRecord.Scheduler
-            )
-        )
+        if (role is not ("clustermgr" or "access") && !ProcessLists.Roles.Contains(role))
         {
             return PlainText.WriteAsync(
                 context,
@@ -93,74 +81,53 @@ internal sealed class ServiceDiscovery(ClusterRegistry registry, ServerOptions o
             );
         }
 
+        var lists = clusters.ConvertAll(poller => (poller.Cluster, Processes: FindProcesses(poller, role)));
+
         // After an error, Prometheus keeps the targets that it has.
-        var unknown = clusters
-            .Select(poller => poller.Publication.Snapshot)
-            .Where(cluster => !IsListed(cluster, role))
-            .ToList();
-        if (
-            unknown.Find(cluster => unknown.Count == clusters.Count || cluster.At - cluster.BeganAt < MaxWait) is
-            { } waiting
-        )
+        if (lists.Count > 0 && lists.TrueForAll(list => list.Processes is null))
         {
             return PlainText.WriteAsync(
                 context,
                 StatusCodes.Status503ServiceUnavailable,
-                $"the processes of {waiting.Cluster} have not been listed yet; add &cluster=NAME for another cluster\n"
+                $"the processes of {lists[0].Cluster.Name} have not been listed yet\n"
             );
         }
-        SdTarget[] targets = [.. clusters.SelectMany(poller => FindProcesses(poller, role))];
+
+        SdTarget[] targets =
+        [
+            .. from list in lists
+            from process in list.Processes ?? []
+            select new SdTarget(
+                [$"{process.Url.Host}:{process.Url.Port}"],
+                new(list.Cluster.Labels, StringComparer.Ordinal)
+                {
+                    ["__metrics_path__"] = $"{process.Url.AbsolutePath.TrimEnd('/')}/metrics",
+                    ["__scheme__"] = process.Url.Scheme,
+                    ["cluster"] = list.Cluster.Name,
+                    ["idc"] = process.Idc,
+                    ["rack"] = process.Rack,
+                    ["role"] = role,
+                }
+            ),
+        ];
         return ApiDocument.WriteAsync(context, targets, ApiJsonContext.Default.SdTargetArray);
     }
 
-    private static bool IsListed(ClusterSnapshot snapshot, string role) =>
-        role is "clustermgr" or "access"
-        || snapshot.Services.Registered?.Contains(role) is false
-        || (
-            snapshot.Hosts.ListedAt.ContainsKey(role)
-            && (role != ServiceRecord.Blobnode || snapshot.LastHostChunks is not null)
-        );
-
-    /// <summary>Null until a disk of the blobnode was listed. A label that changed would start new series.</summary>
-    private static string? FindRack(ClusterSnapshot snapshot, HostRecord host) =>
-        snapshot.LastHostChunks?.Hosts.GetValueOrDefault(host.Url)?.Rack
-        ?? snapshot.Disks.ByHost[host.Url].FirstOrDefault()?.Disk.Rack;
-
-    private static IEnumerable<SdTarget> FindProcesses(ClusterPoller poller, string role)
+    /// <summary>Null if the processes are unknown.</summary>
+    private IEnumerable<ListedProcess>? FindProcesses(ClusterPoller poller, string role)
     {
         var analysis = poller.Publication.Analysis;
-        if (role == "access")
+        return role switch
         {
-            return analysis
+            "access" => analysis
                 .Snapshot.Access.All.Except(analysis.Clients.Requests.Get(AccessState.LoadBalancer))
-                .Select(access => CreateTarget(access.Url, "", ""));
-        }
-        if (role == "clustermgr")
-        {
-            return poller
+                .Select(access => new ListedProcess(access.Url, "", "")),
+            "clustermgr" => poller
                 .Cluster.Members.Where(member =>
                     !analysis.Raft.Members.Any(known => known.Name == member.Name && known.IsRetired)
                 )
-                .Select(member => CreateTarget(member.Url, "", ""));
-        }
-        return from host in analysis.Services.Hosts.Get(role)
-            where host.Liveness != Liveness.Retired && Uri.IsWellFormedUriString(host.Url, UriKind.Absolute)
-            let rack = host.IsBlobnode ? FindRack(analysis.Snapshot, host) : ""
-            where rack is not null
-            select CreateTarget(new(host.Url), host.Idc, rack);
-
-        SdTarget CreateTarget(Uri url, string idc, string rack) =>
-            new(
-                [$"{url.Host}:{url.Port}"],
-                new(poller.Cluster.Labels, StringComparer.Ordinal)
-                {
-                    ["__metrics_path__"] = $"{url.AbsolutePath.TrimEnd('/')}/metrics",
-                    ["__scheme__"] = url.Scheme,
-                    ["cluster"] = poller.Cluster.Name,
-                    ["idc"] = idc,
-                    ["rack"] = rack,
-                    ["role"] = role,
-                }
-            );
+                .Select(member => new ListedProcess(member.Url, "", "")),
+            _ => registry.Processes.Find(analysis, role)?.Processes,
+        };
     }
 }

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using static ClustermgrExporter.Tests.Alerts.CompactRulesTests;
 
 namespace ClustermgrExporter.Tests.Alerts;
@@ -80,6 +81,32 @@ public sealed class ClientErrorTests
     public void ADiskIsNamedOnlyIfTheCountersIdentifyIt(string fault, string title) =>
         Assert.Equal(title, Assert.Single(Analyze($"0:00 traffic 10; 1:00 {fault}").Incidents).Title);
 
+    [Fact]
+    public void OversizedObjectsAndTheLimiterOfV350AreNoFailures()
+    {
+        var analysis = Analyze("0:00 traffic 10; 0:00 access careless on", ServerVersion.V350);
+
+        Assert.Equal(0, analysis.Clients.Requests.GetRate(requests => requests.Writes).FailedShare);
+    }
+
+    [Theory]
+    [InlineData("noapi", "disable_api")]
+    [InlineData("filtered", "metrics_filter")]
+    [InlineData("foreign", "is not an access service")]
+    public void UnusableCountersAreNotMeasuredAndSayWhy(string trait, string cause)
+    {
+        var analysis = Analyze($"0:00 access {trait} on; 0:00 traffic 10; 1:00 access erratic on");
+
+        Assert.Empty(analysis.Clients.Requests.Measured);
+        Assert.Empty(analysis.Paging.Open);
+        Assert.Contains(cause, $"{analysis.Clients.Requests.DescribeGap()}", StringComparison.Ordinal);
+        Assert.Contains(
+            cause,
+            Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.AccessNotMeasured)).Text,
+            StringComparison.Ordinal
+        );
+    }
+
     [Theory]
     [InlineData(0, null)]
     [InlineData(10, 0.0)]
@@ -89,11 +116,12 @@ public sealed class ClientErrorTests
             Analyze($"0:00 traffic {traffic}").Clients.Requests.GetRate(requests => requests.Writes)
         );
 
-    private static ClusterAnalysis Analyze(string steps)
+    private static ClusterAnalysis Analyze(string steps, ServerVersion version = ServerVersion.Master)
     {
         ClusterAnalysis last = null!;
         IncidentRun.Play(
             IncidentTable.Create(["incident", "4:00", "", steps, "access"]),
+            shape: options => options with { Version = version },
             watch: (_, analysis) => last = analysis
         );
         return last;

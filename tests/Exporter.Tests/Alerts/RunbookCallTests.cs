@@ -11,6 +11,7 @@ public sealed partial class RunbookCallTests
         ["/disk/access"] = ["disk_id", "readonly"],
         ["/disk/drop"] = ["disk_id"],
         ["/disk/set"] = ["disk_id", "status"],
+        ["/cluster/set?readonly=false"] = [],
         ["/leadership/transfer"] = ["peer_id"],
         ["/manual/migrate/task/add"] = ["vuid", "direct_download"],
         ["/member/add"] = ["peer_id", "host", "member_type", "node_host"],

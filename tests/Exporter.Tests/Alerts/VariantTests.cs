@@ -166,4 +166,16 @@ public sealed class VariantTests
         IncidentRun.Play(incident, watching).Evaluate(Matrix.Rules);
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public void MemberStillDownFiresWithoutOutage()
+    {
+        var rules = Cli.RulesAndDashboards.CommandOutput.Run("rules", "--drop=Outage").Output;
+
+        var timeline = Matrix
+            .Alone(Incidents.Named("a-partitioned-member-is-stopped"))
+            .Evaluate(ClustermgrExporter.Alerting.AlertRules.Parse(rules, "rules"));
+
+        Assert.Contains("MemberStillDown", timeline.Alerts);
+    }
 }

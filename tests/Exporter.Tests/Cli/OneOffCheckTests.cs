@@ -1,7 +1,9 @@
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Html;
+using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Cli;
 
@@ -87,5 +89,30 @@ public sealed class OneOffCheckTests
             StringComparison.Ordinal
         );
         exporter.Stop();
+    }
+
+    [Theory]
+    [InlineData(false, 8, ExitCodes.Findings, "suspect")]
+    [InlineData(true, 8, ExitCodes.Done, "healthy")]
+    [InlineData(true, 300, ExitCodes.Findings, "PAGE")]
+    public void AStalledDiskIsAPageOnlyOnceItIsHung(bool failsOnPages, int stallSeconds, int code, string word)
+    {
+        var rule = new ExitRule(failsOnPages ? Severity.Page : Severity.Ticket);
+        var fixture = new StatusCliFixture { NeedsProof = rule.TellsPagesApart };
+        using var cluster = fixture.Simulated();
+        cluster.SetDiskFault(5, DiskFault.Hung);
+        cluster.Schedule(TimeSpan.FromSeconds(stallSeconds), _ => cluster.SetDiskFault(5, DiskFault.None));
+
+        var reports = fixture.Judge(
+            _ => new SimulatorHandler([cluster], fixture.Clock),
+            StatusCliFixture.Config(cluster)
+        );
+
+        var output = StatusText.Format(reports, TerminalFormat.Pipe);
+        Assert.Equal(
+            (code, word == "PAGE"),
+            (rule.GetCode(reports[0]), output.Contains("PAGE", StringComparison.Ordinal))
+        );
+        Assert.Contains(word, output, StringComparison.Ordinal);
     }
 }

@@ -14,6 +14,8 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     /// <summary>Scans all volumes, like the --volumes flag.</summary>
     public bool Scans { get; init; }
 
+    public bool NeedsProof { get; init; }
+
     /// <summary>Simulated duration of the last run.</summary>
     public TimeSpan Took { get; private set; }
 
@@ -94,6 +96,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
         {
             SimulatedRemoval = without,
             Volumes = Scans,
+            NeedsProof = NeedsProof,
         }.PollAsync(_ => true, TestContext.Current.CancellationToken);
         // Advance the clock in steps of 0.1 s until the poll finishes, for at most 60 s.
         for (var i = 0; i < 600 && !polling.IsCompleted; i++)

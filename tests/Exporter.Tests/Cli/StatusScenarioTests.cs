@@ -16,7 +16,7 @@ public sealed class StatusScenarioTests
     [MemberData(nameof(Scenarios))]
     public void StatusReportsTheSameAlertsAndExitCodeAsARunningExporter(string name)
     {
-        var fixture = new StatusCliFixture();
+        var fixture = new StatusCliFixture { NeedsProof = true };
         var scenario = Scenario.All.FirstOrDefault(scenario => scenario.Name == name)?.WithoutRecovery;
         var options = AlertIncident.Quick(new SimulatorOptions { FirstLeader = 1 });
         using var cluster = new SimulatedCluster(scenario?.Configure(options) ?? options, fixture.Clock);

@@ -90,16 +90,77 @@ public sealed class StateFileTests : IDisposable
         Assert.DoesNotContain("1e300", File.ReadAllText(Path.Combine(_folder.Path, "alerts.json")));
     }
 
+    [Fact]
+    public void ARestartKeepsThePendingTimeOfATicketWithoutAlerting()
+    {
+        using (var first = Start("", sends: false))
+        {
+            Advance(first, 30);
+            SimulatorCommands.Execute(_cluster, "host 1 off");
+            Advance(first, 9 * 60);
+            Assert.DoesNotContain(first.Firing!.Keys, IsBlobnodeDown);
+        }
+
+        using var second = Start("", sends: false);
+        Advance(second, 2 * 60);
+
+        Assert.Contains(second.Firing!.Keys, IsBlobnodeDown);
+
+        static bool IsBlobnodeDown(string alert) => alert.StartsWith("BlobnodeDown", StringComparison.Ordinal);
+    }
+
+    /// <summary>Version 1.4.0 had one DiskHung for all disks, and saved no verdict of a disk.</summary>
+    [Fact]
+    public void DiskHungOfAnOlderVersionKeepsFiringThroughAnUpgrade()
+    {
+        var alert = JsonNode.Parse(
+            """
+            {
+              "labels": {
+                "alertname": "ClustermgrDiskHung", "cluster": "prod", "condition": "disk_hung", "scope": "disk",
+                "severity": "page"
+              },
+              "state": "Firing", "activeAt": "2026-01-01T00:00:00Z", "value": 1, "offered": true, "texts": {},
+              "startsAt": "2026-01-01T00:00:00Z", "sentUntil": "2026-01-01T01:00:00Z"
+            }
+            """
+        );
+        Save(
+            new JsonObject
+            {
+                ["version"] = 1,
+                ["savedAt"] = "2026-01-01T00:00:00Z",
+                ["sends"] = true,
+                ["alerts"] = new JsonArray(alert),
+            }
+        );
+        SimulatorCommands.Execute(_cluster, "io 5 hung");
+        using var exporter = Start("");
+
+        for (var seconds = 0; seconds < 120; seconds += 10)
+        {
+            Advance(exporter, 10);
+            Assert.Contains("DiskHung", Assert.Single(_alertmanager.Firing), StringComparison.Ordinal);
+        }
+
+        Assert.StartsWith(
+            "clustermgr-exporter disk broken 5 --dry-run",
+            Assert.Single(exporter.Page.Alerts).Command,
+            StringComparison.Ordinal
+        );
+    }
+
     private void Save(JsonObject state) => _folder.Write("alerts.json", state.ToJsonString());
 
-    private ExploredExporter Start(string site) =>
+    private ExploredExporter Start(string site, bool sends = true) =>
         new(
             new ExporterConfig { Clusters = [Cli.StatusCliFixture.Config(_cluster, "prod")] },
             _cluster,
             _clock,
             _folder.Path,
             _alertmanager,
-            site
+            site,
+            sends
         );
 
     private void Advance(ExploredExporter exporter, int seconds)

@@ -1,3 +1,5 @@
+using ClustermgrExporter.Polling;
+
 namespace ClustermgrExporter.Tests.History;
 
 public sealed class FaultFileTests
@@ -15,5 +17,22 @@ public sealed class FaultFileTests
         recorded.Run(300);
 
         Assert.Equal(cause, recorded.Polled.Analysis.Incidents.SingleOrDefault()?.Cause);
+    }
+
+    [Fact]
+    public async Task TheProcessesOfAClusterThatIsDownSurviveRestarts()
+    {
+        using var recorded = new RecordedCluster();
+        var known = List();
+
+        await recorded.RestartAsync(30, "kill all");
+        recorded.Run(120);
+        await recorded.RestartAsync(30);
+
+        Assert.Equal(15, known.Count);
+        Assert.Equal(known, List());
+
+        List<ListedProcess> List() =>
+            [.. recorded.Polled.Registry.Processes.Find(recorded.Polled.Analysis, "blobnode")?.Processes ?? []];
     }
 }

@@ -10,8 +10,7 @@ internal sealed class RecordedCluster : IDisposable
     private readonly TempFolder _state = new();
     private readonly SimulatedCluster _cluster;
     private StorageDirectory _storage;
-    private HistoryFiles _files;
-    private FaultFile _faults;
+    private PeriodicSaver[] _savers;
 
     public RecordedCluster(bool schedulersRun = false)
     {
@@ -56,8 +55,7 @@ internal sealed class RecordedCluster : IDisposable
 
     public async Task RestartAsync(int seconds, string meanwhile = "")
     {
-        await _files.StopAsync(CancellationToken.None);
-        await _faults.StopAsync(CancellationToken.None);
+        await Task.WhenAll(_savers.Select(saver => saver.StopAsync(CancellationToken.None)));
         _storage.Dispose();
         var stopped = Polled.Registry.StopAsync();
         Run(0, meanwhile);
@@ -73,7 +71,7 @@ internal sealed class RecordedCluster : IDisposable
         _state.Dispose();
     }
 
-    [System.Diagnostics.CodeAnalysis.MemberNotNull(nameof(Polled), nameof(_storage), nameof(_files), nameof(_faults))]
+    [System.Diagnostics.CodeAnalysis.MemberNotNull(nameof(Polled), nameof(_storage), nameof(_savers))]
     private void Start()
     {
         var canary = new CanaryConfig { Access = [new(_cluster.GetAccessServices()[0])] };
@@ -82,10 +80,13 @@ internal sealed class RecordedCluster : IDisposable
             Config = new() { Clusters = [StatusCliFixture.Config(_cluster) with { Canary = canary }] },
         };
         _storage = new(_state.Path, Polled.Log.Logger);
-        _files = new(_storage, Polled.Registry.Incidents, _clock, Polled.Log.Logger);
-        _files.Start();
-        _faults = new(_storage, Polled.Registry, _clock);
-        _faults.Start();
+        _savers =
+        [
+            new HistoryFiles(_storage, Polled.Registry.Incidents, _clock, Polled.Log.Logger),
+            new FaultFile(_storage, Polled.Registry, _clock),
+            new ProcessFile(_storage, Polled.Registry, _clock),
+        ];
+        Array.ForEach(_savers, saver => saver.Start());
         Polled.Start();
     }
 }

@@ -65,6 +65,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
     [Theory]
     [InlineData(ServerVersion.V35, "process 2 nometrics", "HTTP 500")]
     [InlineData(ServerVersion.Master, "process 2 nometrics", "HTTP 500")]
+    [InlineData(ServerVersion.Master, "process 2 signin", "has no counters of the disk")]
     [InlineData(ServerVersion.Master, "firewall reject", "its blobnode does not respond")]
     public void OnlyAMeasurementClearsAHungDisk(ServerVersion version, string obstacle, string reason)
     {
@@ -76,6 +77,22 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
         Play("io 5 none; process 2 none; firewall off", seconds: 70);
         Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskHung.No));
+    }
+
+    [Theory]
+    [InlineData("slow", "signin", "disk_slow")]
+    [InlineData("damaged", "signin", "shards_fail")]
+    [InlineData("damaged", "nometrics", "shards_fail")]
+    public void OnlyAMeasurementClearsAnyOtherVerdict(string fault, string obstacle, string cause)
+    {
+        Start(new());
+        Play($"traffic 10; io 5 {fault}", seconds: 240);
+
+        Play($"process 2 {obstacle}", seconds: 300);
+        Assert.Equal(cause, Assert.Single(Analysis.Incidents).Cause);
+
+        Play("io 5 none; process 2 none", seconds: 240);
+        Assert.Empty(Analysis.Incidents);
     }
 
     [Fact]

@@ -59,7 +59,7 @@ public sealed class ProcessTargetsTests
     }
 
     [Fact]
-    public async Task AnUnknownClusterIsAnErrorAndHoldsBackTheOthersOnlyForAWhile()
+    public async Task AClusterThatIsDownAtTheStartDoesNotHoldBackTheOthers()
     {
         var clock = new ManualClock();
         using var cluster = new SimulatedCluster(new(), clock);
@@ -69,8 +69,7 @@ public sealed class ProcessTargetsTests
                 Config = new() { Clusters = [StatusCliFixture.Config(cluster), PollingFixture.Cluster("dead", "abc")] },
             }
         );
-        await site.TextAsync("/sd?role=blobnode", HttpStatusCode.ServiceUnavailable);
-        var known = await site.TextAsync("/sd?role=blobnode&cluster=prod-z0");
+        var known = await site.TextAsync("/sd?role=blobnode");
 
         SimulatorCommands.Execute(cluster, "kill all");
         site.Polled.Run(20 * 60);

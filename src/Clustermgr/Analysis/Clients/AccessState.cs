@@ -11,6 +11,9 @@ public enum AccessState
     Unmeasured,
     LoadBalancer,
 
+    /// <summary>Another program answers, or the service's configuration leaves out counters that are needed.</summary>
+    Unusable,
+
     /// <summary>The service also serves other clusters, and its counters do not tell them apart.</summary>
     Shared,
     OtherCluster,

@@ -61,6 +61,7 @@ public sealed class ClientRequests
                 AccessState.Down,
             _ when _snapshot.At - access.SwitchedAt < LoadBalancerRetention => AccessState.LoadBalancer,
             { Clusters: null } or { Intervals.IsEmpty: true } => AccessState.Unmeasured,
+            { Counters.HasSuccesses: false } => AccessState.Unusable,
             { ReadFailure: not null } when _snapshot.At - access.ReadAt > Thresholds.RequestsStaleAfter =>
                 AccessState.Unmeasured,
             { Clusters: [_, ..] served } when _snapshot.ClusterId is { } id && !served.Contains(id) =>
@@ -137,6 +138,12 @@ public sealed class ClientRequests
         {
             AccessState.Down => Messages.IsDown(access.Name),
             AccessState.LoadBalancer => Messages.AccessIsBalanced(access.Name),
+            AccessState.Unusable => access switch
+            {
+                { Counters.HidesApi: true } => Messages.AccessHidesApi(access.Name),
+                { Clusters: [] } => Messages.AccessIsForeign(access.Name),
+                _ => Messages.AccessHidesSuccesses(access.Name),
+            },
             AccessState.Shared => Messages.AccessIsShared(access.Name),
             AccessState.OtherCluster => Messages.AccessOfOtherCluster(access.Name),
             _ => access.ReadFailure is { } failure

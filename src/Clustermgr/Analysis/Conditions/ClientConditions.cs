@@ -25,7 +25,12 @@ internal static class ClientConditions
         var unmeasured = snapshot.Access.All.RemoveAll(access =>
             access.IsCanary
             || (analysis.Requests.GetState(access), access.ReadFailure)
-                is not ((AccessState.LoadBalancer or AccessState.OtherCluster, _) or (AccessState.Unmeasured, not null))
+                is not (
+
+                    (AccessState.LoadBalancer or AccessState.Unusable or AccessState.OtherCluster, _)
+                    or
+                    (AccessState.Unmeasured, not null)
+                )
         );
         return
         [

@@ -103,6 +103,7 @@ public sealed class ConditionKind
     // Disks
     public static readonly ConditionKind DiskBroken = new(Scope.Cluster);
     public static readonly ConditionKind DiskHung = new(Scope.Cluster);
+    public static readonly ConditionKind DiskSuspect = new(Scope.Cluster) { HasAlert = false };
     public static readonly ConditionKind DiskCorrupt = new(Scope.Disk);
     public static readonly ConditionKind DiskSlow = new(Scope.Disk);
 

@@ -45,15 +45,15 @@ internal static class DiskHealthConditions
             FindBroken(analysis),
             ConditionKind.DiskRepairing.Decide(unrepaired.Count > 0, () => Describe(unrepaired, "is not repaired yet")),
             ConditionKind.DiskHung.Decide(
-                hung.Count + suspect.Count + wasHung.Count > 0,
+                hung.Count + wasHung.Count > 0,
                 isMeasured,
                 () =>
                     [
                         .. Describe(hung, "is hung"),
-                        .. Describe(suspect, "is suspect, and may be hung"),
                         .. Describe(wasHung.Select(record => record.Disk), "was hung, and is marked broken"),
                     ]
             ),
+            ConditionKind.DiskSuspect.Decide(suspect.Count > 0, () => Describe(suspect, "is suspect, and may be hung")),
             .. ConditionKind.ShardRequestsFail.DecideEach(
                 isKnown: true,
                 analysis

@@ -129,9 +129,10 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
                 IsSlow = host.Probes.Latency.IsSlow,
                 HasLostDisks = !lost.IsEmpty,
                 HasNoDisksLeft =
-                    retired.Count > 0
-                    && snapshot.HostChunks?.Knows(host.Idc) is true
-                    && snapshot.HostChunks.GetDisks(host.Url).All(disk => retired.Contains(disk.Id)),
+                    host.IsBlobnode
+                    && snapshot.LastHostChunks is { } listed
+                    && listed.Knows(host.Idc)
+                    && listed.GetDisks(host.Url).All(disk => retired.Contains(disk.Id)),
             }
         );
         return new(host, liveness) { LostDisks = liveness == Liveness.DiskLost ? lost : [] };

@@ -36,7 +36,8 @@ public enum Liveness
     /// <summary>Neither the heartbeat nor the probes can be trusted at the moment.</summary>
     Unknown,
 
-    /// <summary>A blobnode that stays registered although all its disks are broken, repaired or dropped.</summary>
+    /// <summary>An address that stays registered without a disk in use: its disks are broken, repaired or dropped, or
+    /// its blobnode has moved to another address.</summary>
     Retired,
 
     /// <summary>The blobnode's heartbeat stays live, but it refuses connections. A blobnode registers before it

@@ -36,7 +36,7 @@ public static class LivenessRules
         var isUnreachable = host is { Probe: ProbeOutcome.Unreachable, IsVerified: true, MayBePartitioned: false };
         return host switch
         {
-            { IsExpired: true, HasNoDisksLeft: true } => Liveness.Retired,
+            { HasNoDisksLeft: true } and ({ IsExpired: true } or { Probe: ProbeOutcome.Refused }) => Liveness.Retired,
             { Probe: ProbeOutcome.Answers, IsExpired: true } when mayHaveReturned => Liveness.Running,
             { Probe: ProbeOutcome.Answers, IsExpired: true } => Liveness.Disconnected,
             { Probe: ProbeOutcome.Answers, HasLostDisks: true } => Liveness.DiskLost,

@@ -265,7 +265,7 @@ internal static class Causes
         new(
             "disk_hung",
             DiskCauses.FindHung,
-            [DiskHung, NoAllocatableVolumes, VolumeAtRisk, VolumeOneLossLeft, .. OfClients]
+            [DiskHung, DiskSuspect, NoAllocatableVolumes, VolumeAtRisk, VolumeOneLossLeft, .. OfClients]
         )
         {
             Page = PageKind.DiskHung,

@@ -181,7 +181,13 @@ internal static class MemberCauses
             new(
                 names is [var only] ? Messages.IsReadOnly(only) : Messages.AreReadOnly(string.Join(", ", names)),
                 isSafe
-                    ? [new(RemediationAction.OpenMember, names)]
+                    ?
+                    [
+                        new(RemediationAction.OpenMember, names)
+                        {
+                            IsClusterWide = names.Length == analysis.Raft.MembersUp,
+                        },
+                    ]
                     : [.. Revive(GetDown(analysis.Raft)), RemediationStep.Wait(Messages.WaitForSafeRestart)]
             )
             {

@@ -12,6 +12,10 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
 
     internal bool IsInPod { get; init; }
 
+    /// <summary>Whether all members are read-only. Since June 2026, that can come from a key which overrides their
+    /// files.</summary>
+    internal bool IsClusterWide { get; init; }
+
     /// <summary>Whether this StartMember step is displayed as a restart, because it absorbed a StopMember
     /// step.</summary>
     internal bool IsRestart { get; init; }
@@ -51,6 +55,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.ConnectMember when Targets.Length == 1 => Messages.ConnectMember(Names),
             RemediationAction.ConnectMember => Messages.ConnectMembers(Names),
             RemediationAction.ReachMember => Messages.ReachMember(Names),
+            RemediationAction.OpenMember when IsClusterWide => Messages.OpenCluster(Names),
             RemediationAction.OpenMember when Targets.Length > 1 => Messages.OpenMembers(Names),
             RemediationAction.OpenMember => Messages.OpenMember(Names),
             RemediationAction.ConnectExporter => Messages.ConnectExporter,

@@ -9,21 +9,41 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
 {
     private const int MaxBytes = 16 << 20;
 
+    /// <summary>Up to v3.5.0, the statuses of the limiter and of an oversized object. Later they are 429 and 400.</summary>
+    private const int Limited = 552,
+        Oversized = 553;
+
+    /// <summary>Whether any successful request was counted. An access service counts the exporter's own reads, so from
+    /// the second read on this is false only if its counters cannot be used.</summary>
+    public bool HasSuccesses { get; init; }
+
+    /// <summary>Whether requests are counted without their name, as metric_config.disable_api does.</summary>
+    public bool HidesApi { get; init; }
+
     /// <exception cref="InvalidDataException">The response is too large.</exception>
     public static async Task<AccessCounters> ParseAsync(Stream body, CancellationToken ct)
     {
         var (writes, reads, cutShort, startedAt) = (default(RequestCount), default(RequestCount), 0L, 0.0);
+        var (hasSuccesses, hidesApi) = (false, false);
         await ReadAsync(body, MaxBytes, Parse, ct);
-        return new(writes, reads, cutShort, startedAt);
+        return new(writes, reads, cutShort, startedAt) { HasSuccesses = hasSuccesses, HidesApi = hidesApi };
 
         void Parse(ReadOnlySpan<byte> line)
         {
-            // A large write allocates first, and sends no data if that fails.
-            writes = writes
-                .Add(FindResponses(line, "access.put"u8))
-                .Add(FindResponses(line, "access.putat"u8))
-                .Add(FindResponses(line, "access.alloc"u8) is { Status: >= 500 } refused ? refused : default);
-            reads = reads.Add(FindResponses(line, "access.get"u8));
+            if (FindResponses(line, out var api) is { Status: > 0 and not (Limited or Oversized) } responses)
+            {
+                hidesApi |= api.IsEmpty;
+                hasSuccesses |= responses.Status is >= 200 and < 300 && api.IndexOf("access."u8) >= 0;
+
+                // A large write allocates first, and sends no data if that fails.
+                var isWrite =
+                    api.EndsWith("access.put"u8)
+                    || api.EndsWith("access.putat"u8)
+                    || (api.EndsWith("access.alloc"u8) && responses.Status >= 500);
+                writes = isWrite ? writes.Add(responses) : writes;
+                reads = api.EndsWith("access.get"u8) ? reads.Add(responses) : reads;
+            }
+
             if (
                 line.StartsWith("blobstore_access_download{"u8)
                 && FindLabel(line, "way=\""u8).SequenceEqual("StatusOKError"u8)

@@ -39,7 +39,7 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
 
     public DateTimeOffset ReadAt { get; private init; }
 
-    private AccessCounters? Counters { get; init; }
+    public AccessCounters? Counters { get; private init; }
 
     /// <param name="failingShare">The share of failures from which the service counts as failing.</param>
     /// <param name="mayReadsFail">Whether a fault is known that makes blobs unreadable.</param>

@@ -6,6 +6,9 @@ public sealed class DiskCounters
     /// and deletions.</summary>
     public PoolCounters[] Pools { get; } = new PoolCounters[3];
 
+    /// <summary>False until the disk is used for the first time after a start of its blobnode.</summary>
+    public bool HasOperations => Pools.Any(pool => pool != default);
+
     /// <summary>Corrupt shards found in the current round of data inspection. A shard may be counted twice.</summary>
     public long BadShards { get; set; }
 

@@ -11,8 +11,9 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
     /// <summary>The shard requests of each blobnode whose counters can be read.</summary>
     public ImmutableDictionary<string, ShardRequests> Shards { get; init; } = [];
 
-    public DiskIoRecords Add(string host, BlobnodeCounters counters, DateTimeOffset at) =>
-        Add(host, counters.Disks, at) with
+    /// <param name="kept">The records of disks that stay as they are.</param>
+    public DiskIoRecords Add(string host, BlobnodeCounters counters, DateTimeOffset at, ImmutableArray<DiskIo> kept) =>
+        Add(host, counters.Disks, at, kept) with
         {
             Shards = Shards.SetItem(host, ShardRequests.Add(Shards.GetValueOrDefault(host), counters, at)),
         };
@@ -21,13 +22,19 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
         ByHost.GetValueOrDefault(host, []).FirstOrDefault(io => io.Id == disk);
 
     /// <summary>Adds a sample of a host's disks. After a restart, a disk has no series until it is used.</summary>
-    public DiskIoRecords Add(string host, Dictionary<ulong, DiskCounters> counters, DateTimeOffset at)
+    public DiskIoRecords Add(
+        string host,
+        Dictionary<ulong, DiskCounters> counters,
+        DateTimeOffset at,
+        params ImmutableArray<DiskIo> kept
+    )
     {
         var damaged = ByHost.GetValueOrDefault(host, []).Where(io => io.Damage is not null).Select(io => io.Id);
         var disks = counters
             .Keys.Union(damaged)
+            .Except(kept.Select(io => io.Id))
             .Select(id => DiskIo.Add(Find(host, id), id, counters.GetValueOrDefault(id) ?? new(), at));
-        return new(ByHost.SetItem(host, [.. disks]), BeganAt ?? at);
+        return new(ByHost.SetItem(host, [.. disks, .. kept]), BeganAt ?? at);
     }
 
     /// <summary>Adds what another process has measured, unless the disk is known already.</summary>

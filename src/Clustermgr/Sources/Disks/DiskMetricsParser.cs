@@ -34,11 +34,16 @@ public static class DiskMetricsParser
             line =>
             {
                 ParseLine(line, clusterId, disks);
-                shards = AddShards(
-                    AddShards(shards, FindResponses(line, ".shard.put"u8)),
-                    FindResponses(line, ".shard.get"u8)
-                );
-                errors += FindResponses(line, ".shard.put"u8) is (500, var count) ? count : 0;
+
+                // By max_api_level, the name ends before the verb (up to v3.3), with it, or goes on to the disk.
+                var responses = FindResponses(line, out var api);
+                var isWrite = api.IndexOf(".shard.put"u8) >= 0;
+                if (isWrite || api.IndexOf(".shard.get"u8) >= 0 || api.EndsWith(".shard"u8))
+                {
+                    shards = AddShards(shards, responses);
+                    errors += isWrite && responses.Status == 500 ? responses.Count : 0;
+                }
+
                 if (disks.Count > MaxDisks)
                 {
                     throw new InvalidDataException("the response has too many disks");

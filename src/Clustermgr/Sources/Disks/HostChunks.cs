@@ -17,6 +17,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>The cached reserves for the case that no host is offline, since every poll needs them.</summary>
     private ImmutableArray<IdcReserve> _reserves;
 
+    private Dictionary<ulong, string>? _hostsByDisk;
+
     public long Disks { get; init; }
 
     public ImmutableDictionary<string, HostSpace> Hosts { get; init; } = [];
@@ -117,6 +119,15 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     public bool IsEachHostKnown => Unknown.IsEmpty;
 
     public ImmutableArray<DiskChunks> GetDisks(string host) => Hosts.GetValueOrDefault(host)?.Listed ?? [];
+
+    /// <summary>The URL of a normal disk's blobnode; null for any other disk.</summary>
+    public string? FindHost(ulong disk) =>
+        (
+            _hostsByDisk ??= Hosts
+                .Values.SelectMany(host => host.Listed, (host, listed) => (listed.Id, host.Host))
+                .DistinctBy(listed => listed.Id)
+                .ToDictionary()
+        ).GetValueOrDefault(disk);
 
     public ulong NewestDisk =>
         Hosts.Values.SelectMany(host => host.Listed).Select(disk => disk.Id).DefaultIfEmpty().Max();

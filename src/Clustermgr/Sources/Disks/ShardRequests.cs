@@ -19,6 +19,12 @@ public sealed record ShardRequests(DateTimeOffset WindowStart, RequestCount Tota
 
     public static ShardRequests Add(ShardRequests? before, BlobnodeCounters counters, DateTimeOffset at)
     {
+        // A response without these counters measures nothing.
+        if (before is { Total.All: > 0 } && counters.Shards.All == 0)
+        {
+            return before;
+        }
+
         if (before is null || counters.Shards.Since(before.Total) is not { IsNegative: false } last)
         {
             return new(at, counters.Shards, counters.WriteErrors);

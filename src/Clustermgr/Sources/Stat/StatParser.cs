@@ -160,8 +160,11 @@ internal static class StatParser
             : reading with { Chunks = chunks, ChunksFree = chunksFree, ChunksOversoldFree = chunksOversoldFree };
     }
 
-    private static VolumeReading ReadVolumes(JsonFields volumes) =>
-        new()
+    private static VolumeReading ReadVolumes(JsonFields volumes)
+    {
+        // Master has had this field since June 2026. Clients decide by the writable_space of space_stat.
+        _ = volumes.Figure("writable_space"u8, Absent.Anywhere);
+        return new()
         {
             Total = volumes.Figure("total_volume"u8),
             Idle = volumes.Figure("idle_volume"u8),
@@ -170,6 +173,7 @@ internal static class StatParser
             Locked = volumes.Figure("lock_volume"u8),
             Unlocking = volumes.Figure("unlocking_volume"u8),
         };
+    }
 
     private static ImmutableArray<T> SortByKey<T, TKey>(
         ImmutableArray<T> rows,

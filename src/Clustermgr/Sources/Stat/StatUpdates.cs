@@ -62,6 +62,7 @@ public static class StatUpdates
             ReportedOutcome =
                 hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
             Since = hasUpChanged ? answer.At : member.Since,
+            RefusedAt = answer.Outcome == Outcome.Refused ? answer.At : member.RefusedAt,
             LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
                 ? member.LastRespondedAt
                 : answer.At,

@@ -27,11 +27,13 @@ internal static class VolumeBatchParser
             out reason
         );
 
+    /// <summary>Since June 2026, master leaves out every field that is 0. The id, the code mode and the status never
+    /// are.</summary>
     private static VolumeRow ReadVolume(JsonFields volume, bool units)
     {
         var id = volume.Unsigned("vid"u8) ?? 0;
         var mode = volume.Count("code_mode"u8) ?? 0;
-        var health = volume.Signed("health_score"u8) ?? 0;
+        var health = volume.Signed("health_score"u8, absent: Absent.WhenZero) ?? 0;
         if (health is > 0 or < -MaxUnits || mode > int.MaxValue)
         {
             throw new InvalidBodyException($"volume {id} has health_score {health} and code_mode {mode}");
@@ -39,9 +41,9 @@ internal static class VolumeBatchParser
         return new VolumeRow(id, (int)mode, (int)-health)
         {
             Status = (int)Math.Min(volume.Count("status"u8) ?? 0, int.MaxValue),
-            Size = volume.Count("total"u8) ?? 0,
-            Free = volume.Count("free"u8) ?? 0,
-            Used = volume.Count("used"u8) ?? 0,
+            Size = volume.Count("total"u8, absent: Absent.WhenZero) ?? 0,
+            Free = volume.Count("free"u8, absent: Absent.WhenZero) ?? 0,
+            Used = volume.Count("used"u8, absent: Absent.WhenZero) ?? 0,
             Units = units ? volume.Rows("units"u8, MaxUnits, ReadUnit, absent: Absent.Anywhere) : [],
         };
     }

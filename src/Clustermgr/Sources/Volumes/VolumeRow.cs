@@ -1,3 +1,5 @@
+using Clustermgr.Sources.Disks;
+
 namespace Clustermgr.Sources.Volumes;
 
 /// <param name="Missing">The number of unwritable units, which is the negated health_score.</param>
@@ -19,4 +21,15 @@ public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
     /// <summary>Derived from the health score by default. The collector overrides it after evaluating the
     /// units.</summary>
     public VolumeDamage Damage { get; init; } = new(CodeMode, Missing, Missing, Missing);
+
+    /// <summary>Takes each unit's host from the list of disks. After a blobnode has moved, its units keep the old
+    /// address until the member restarts.</summary>
+    public VolumeRow Locate(HostChunks? disks) =>
+        this with
+        {
+            Units = ImmutableArray.CreateRange(
+                Units,
+                unit => unit with { Host = disks?.FindHost(unit.DiskId) ?? unit.Host }
+            ),
+        };
 }

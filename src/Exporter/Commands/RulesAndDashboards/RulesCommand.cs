@@ -186,11 +186,21 @@ internal static class RulesCommand
                     values.Errors.Add($"{origin}: it must be a duration from 0s to 30d; write {alert}.{key}=15m");
                     return;
                 }
-                if (key == "for" && FindDelayError(rules, alert, duration) is { } reason)
+                if (key == "for" && rules.IsCompact && Enum.TryParse<PageKind>(alert, out _))
                 {
-                    values.Errors.Add($"{origin}: {reason}");
+                    values.Errors.Add(
+                        $"{origin}: the exporter decides when this pages; set paging.delays in its configuration"
+                    );
                     return;
                 }
+
+                if ((alert, key) == ("CommitWentBack", "for") && duration >= TimeSpan.FromHours(1))
+                {
+                    values.Warnings.Add(
+                        $"{origin}: the alert compares with the last hour, and will never fire; choose less than 1h"
+                    );
+                }
+
                 if (key == "for" && rules.Get(alert).For is { } shipped && duration < shipped)
                 {
                     values.Warnings.Add(
@@ -240,13 +250,6 @@ internal static class RulesCommand
                 ?? throw new InvalidOperationException($"{alert} has no {key} in its expression")
         );
     }
-
-    private static string? FindDelayError(RuleFile rules, string alert, TimeSpan delay) =>
-        rules.IsCompact && Enum.TryParse<PageKind>(alert, out _)
-            ? "the exporter decides when this pages; set paging.delays in its configuration"
-        : alert == "CommitWentBack" && delay >= TimeSpan.FromHours(1)
-            ? "the alert compares with the last hour, and would never fire; choose less than 1h"
-        : null;
 
     private static string? FindAlert(RuleFile rules, string name, string flag, FlagValues values)
     {

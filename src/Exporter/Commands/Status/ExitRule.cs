@@ -16,6 +16,9 @@ internal readonly record struct ExitRule(
 {
     public const int NagiosUnknown = (int)ClusterState.Unknown;
 
+    /// <summary>Whether a page gives another exit code than a ticket.</summary>
+    public bool TellsPagesApart => FailOn == Severity.Page || ForNagios;
+
     public int Unknown => GetCode(ClusterState.Unknown);
 
     /// <summary>Returns the highest exit code of all clusters, so that other clusters cannot hide an unknown

@@ -127,6 +127,7 @@ internal static class StatusCommand
                 session
             ),
             Volumes = options.ScansAll,
+            NeedsProof = options.Exit.TellsPagesApart,
             SimulatedRemoval = options.SimulatedRemoval,
             Progress = text => ProgramConsole.Error.WriteLine(text),
         };

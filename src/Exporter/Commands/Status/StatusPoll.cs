@@ -47,6 +47,9 @@ internal sealed class StatusPoll(
 
     public bool Volumes { get; init; }
 
+    /// <summary>Whether a stalled disk is watched until it works or counts as hung, which takes up to 30 s.</summary>
+    public bool NeedsProof { get; init; }
+
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
 
     public Action<string>? Progress { get; init; }
@@ -121,7 +124,7 @@ internal sealed class StatusPoll(
             {
                 collector.State.AdoptDamage(await view.QueryExporterAsync(view.Cluster, ct));
             }
-            await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => false, Progress, stop), ct, ct);
+            await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => NeedsProof, Progress, stop), ct, ct);
             await RunGuardedAsync(collector.LostUnits.CollectAsync, ct, ct);
         }
         collector.State.Apply(SnapshotUpdates.EndOneOffCheck);

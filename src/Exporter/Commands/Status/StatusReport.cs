@@ -1,4 +1,5 @@
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
@@ -31,6 +32,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             .Alerts.Where(alert => !onlyNow || alert.FiresAt is null)
             .Select(alert => (Severity?)alert.Severity)
             .Concat(Alerts?.GetSeverities(Cluster, onlyNow) ?? [])
+            .Append(Analysis.Diagnosis.Holds(ConditionKind.DiskSuspect) ? Severity.Ticket : null)
             .Max();
 
     public bool? IsPageFiring => Alerts?.IsPageFiring(Cluster);

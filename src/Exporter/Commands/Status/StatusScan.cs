@@ -163,34 +163,37 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ct);
         timeout.CancelAfter(BatchTimeout);
+        var scanner = collector.Volumes.CreateScanner(units: !removal.IsEmpty, ScanShare.Interactive);
+        scanner.MaxRejections = collector.State.Snapshot.Members.Length;
         try
         {
-            Scan = await collector
-                .Volumes.CreateScanner(units: !removal.IsEmpty, ScanShare.Interactive)
-                .ScanAsync(
-                    (batch, sofar) =>
+            Scan = await scanner.ScanAsync(
+                (batch, sofar) =>
+                {
+                    timeout.CancelAfter(BatchTimeout);
+                    impact.Add(batch);
+                    _seen += batch.Volumes.Length;
+                    if (sofar.Batches % BatchesPerLine == 0)
                     {
-                        timeout.CancelAfter(BatchTimeout);
-                        impact.Add(batch);
-                        _seen += batch.Volumes.Length;
-                        if (sofar.Batches % BatchesPerLine == 0)
-                        {
-                            var total = collector.State.Analysis.Raft.Leader?.Reading?.Volumes?.Total;
-                            progress?.Invoke($"{collector.State.Snapshot.Cluster}: {DescribeProgress(_seen, total)}");
-                        }
-                    },
-                    timeout.Token
-                );
+                        var total = collector.State.Analysis.Raft.Leader?.Reading?.Volumes?.Total;
+                        progress?.Invoke($"{collector.State.Snapshot.Cluster}: {DescribeProgress(_seen, total)}");
+                    }
+                },
+                timeout.Token
+            );
             if (Scan is null)
             {
-                Notes.Add("the list of volumes does not end");
+                Notes.Add(
+                    scanner.Failure is { } rejection
+                        ? $"the volumes are not known: their list was rejected: {rejection}"
+                        : "the list of volumes does not end"
+                );
             }
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            Notes.Add(
-                $"the volumes are not known: no answer within {BatchTimeout.TotalSeconds} s, after {_seen} volumes"
-            );
+            var reason = scanner.Failure ?? $"no answer within {BatchTimeout.TotalSeconds} s";
+            Notes.Add($"the volumes are not known: {reason}, after {_seen} volumes");
         }
         return Scan is not null;
     }

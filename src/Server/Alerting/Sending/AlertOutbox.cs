@@ -66,6 +66,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {
+            file?.Save(clusters, [], sends: false, now, wall);
             return null;
         }
         var unscraped = services.ExporterMetrics.TimeSinceScrape >= config.UnscrapedAfter;

@@ -86,7 +86,7 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
             {
                 throw new JsonException($"it is of version {version}, this program writes version {Version}");
             }
-            var saved = JsonSerializer.Deserialize(text, SavedAlertsJson.Default.SavedAlerts)!;
+            var saved = StoredJson.Read(text, SavedAlertsJson.Default.SavedAlerts);
             return saved.GetOutage(wall) > SavedAlerts.MaxAge ? null : saved;
         }
         catch (JsonException e)

@@ -34,7 +34,7 @@ internal static class AccessFamilies
             "clustermgr_access_state_info",
             "host state",
             "Each access service that is not healthy, at most 64.",
-            "state is failing, down, unmeasured, load_balancer, shared or other_cluster. Absent if there is none.",
+            "state is failing, down, unmeasured, load_balancer, unusable, shared or other_cluster. Absent if there is none.",
             analysis =>
                 analysis
                     .Snapshot.Access.All.Select(access =>

@@ -1,3 +1,5 @@
+using ClustermgrExporter.Storage;
+
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>One JSON line of a history file. Lines are independent, so corruption affects only its own lines.</summary>
@@ -8,7 +10,7 @@ internal sealed record HistoryLine(int Version, IncidentRecord? Incident = null,
     {
         try
         {
-            return JsonSerializer.Deserialize(text, HistoryJson.Default.HistoryLine) ?? new(0);
+            return StoredJson.Read(text, HistoryJson.Default.HistoryLine);
         }
         catch (JsonException)
         {

@@ -17,6 +17,10 @@ public sealed class RulesCommandTests
 
     [Theory]
     [InlineData(
+        "--set=CommitWentBack.for=1h",
+        "--set \"CommitWentBack.for=1h\": the alert compares with the last hour"
+    )]
+    [InlineData(
         "--set=NoLeader.for=5s",
         "--set \"NoLeader.for=5s\": shipped with 45s, so that nothing normal fires it"
     )]

@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Storage;
-
-internal sealed record FaultDocument(int Version, ImmutableArray<SavedFaults> Clusters);
