@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ClustermgrExporter.Exposition.Families;
 using ClustermgrExporter.Tests.Config;
 
 namespace ClustermgrExporter.Tests.Released;
@@ -7,32 +8,68 @@ namespace ClustermgrExporter.Tests.Released;
 /// working.</summary>
 public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
-    private static string Text(string file) =>
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Released", file));
+    public static string GetPath(string file) => AlertFiles.InRepository($"tests/Exporter.Tests/Released/{file}");
+
+    private static string Text(string file) => File.ReadAllText(GetPath(file));
 
     private static string[] Lines(string file) => Text(file).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    [Fact]
-    public void ReleasedSeriesKeepTheirNameTypeAndLabels()
-    {
-        var today = Catalogue
-            .Cluster.Select(entry => entry.Family)
-            .Concat(ExporterSeries.All)
-            .Select(series => $"{series.Name} {series.TypeName} {string.Join(',', series.Labels)}")
-            .ToList();
+    /// <summary>The releases that tests/record-release.sh has recorded.</summary>
+    public static TheoryData<string> Versions =>
+        [.. Directory.GetDirectories(GetPath("")).Select(directory => Path.GetFileName(directory))];
 
-        Assert.Empty(Lines("series.txt").Except(today));
+    [Fact]
+    public void TheReleaseInTheChangelogWasRecorded() =>
+        Assert.Contains(
+            Regex.Match(AlertFiles.Text("CHANGELOG.md"), @"(?m)(?<=^## )\d\S+").Value,
+            Versions.Select(row => row.Data)
+        );
+
+    /// <summary>A series may gain labels.</summary>
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void ReleasedSeriesKeepTheirNameTypeAndLabels(string version) =>
+        AssertKept(
+            Lines($"{version}/series.txt"),
+            Catalogue
+                .Cluster.Select(entry => entry.Family)
+                .Append(PageFamilies.Tickets.Family)
+                .Concat(ExporterSeries.All)
+                .Select(series => $"{series.Name} {series.TypeName} {string.Join(',', series.Labels)}")
+        );
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void ReleasedAlertsKeepTheirNameSeverityAndLabels(string version)
+    {
+        var declared =
+            from rule in Matrix.Rules.All.Concat(Matrix.Compact.All)
+            where rule.IsAlert
+            select $"{rule.ShortName} {rule.Severity}";
+        var fired =
+            from Match firing in Regex.Matches(
+                AlertFiles.Text("tests/Exporter.Tests/Alerts/timelines.txt"),
+                @"(?m)^\S+ to \S+ +(\w+) +(\w+)\{(.*)\}$"
+            )
+            select $"{firing.Groups[2]} {firing.Groups[1]} {Regex.Replace(firing.Groups[3].Value, "=\"[^\"]*\"", "")}";
+
+        AssertKept(Lines($"{version}/alerts.txt"), declared.Concat(fired).Append("Watchdog none"));
     }
 
-    [Fact]
-    public void ReleasedFlagsStillExist()
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void ReleasedCommandsKeepTheirFlags(string version)
     {
         var root = CommandLine.Create(() => throw new InvalidOperationException("nothing is run here"));
 
-        Assert.Empty(Lines("flags.txt").Except(All(root)));
+        Assert.NotEmpty(Lines($"{version}/flags.txt"));
+        Assert.Empty(Lines($"{version}/flags.txt").Except(root.Subcommands.SelectMany(All)));
 
         static IEnumerable<string> All(Command command) =>
-            command.Options.Select(option => option.Name).Concat(command.Subcommands.SelectMany(All));
+            command
+                .Options.Select(option => option.Name)
+                .Concat(command.Subcommands.SelectMany(All))
+                .Select(rest => $"{command.Name} {rest}");
     }
 
     [Theory]
@@ -84,12 +121,13 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
         );
     }
 
-    [Fact]
-    public void ReleasedApiFieldsStillExist()
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void ReleasedApiFieldsStillExist(string version)
     {
         var today = Properties(File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/openapi.yaml")));
 
-        Assert.Empty(Properties(Text("openapi.yaml")).Except(today));
+        Assert.Empty(Properties(Text($"{version}/openapi.yaml")).Except(today));
 
         static List<string> Properties(string text)
         {
@@ -106,5 +144,19 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
                 ),
             ];
         }
+    }
+
+    /// <summary>Each line has a name, a type or a severity, and label names.</summary>
+    private static void AssertKept(string[] released, IEnumerable<string> today)
+    {
+        var known = today.Distinct().Select(Split).ToLookup(words => (words[0], words[1]));
+
+        Assert.NotEmpty(released);
+        Assert.All(
+            released.Select(Split),
+            words => Assert.True(known[(words[0], words[1])].Any(kept => !words.Except(kept).Any()), "it is gone")
+        );
+
+        static string[] Split(string line) => line.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
     }
 }
