@@ -36,8 +36,8 @@ groups:
     annotations: &page
       runbook_url: &runbook '{{ or $externalLabels.docs_url (printf "clustermgr:url and on (job, instance) clustermgr_up{cluster=%q} or on () clustermgr:url or vector(0)" $labels.cluster | query | first | label "url") }}/runbooks.md?cluster={{ $labels.cluster | urlquery }}#clustermgr{{ or $labels.ticket $labels.alertname $labels.page | reReplaceAll "^Clustermgr|_" "" | toLower }}'
       dashboard_url: &dashboard '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}{{ else }}{{ with printf "clustermgr:url and on (job, instance) clustermgr_up{cluster=%q}" $labels.cluster | query }}{{ . | first | label "url" }}/?cluster={{ $labels.cluster | urlquery }}{{ end }}{{ end }}'
-      summary: &title '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster $labels.exported_cluster $labels.page $labels.subject }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ $labels.page }} {{ $labels.subject }}{{ end }}'
-      description: &advice '{{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster $labels.exported_cluster $labels.page $labels.subject }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ with . | sortByLabel "title" | first }}{{ .Labels.title }}. {{ .Labels.advice }}{{ end }}{{ else }}No exporter can confirm this at the moment, and none has seen it end.{{ end }}'
+      summary: &title '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster $labels.exported_cluster $labels.page $labels.subject }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}Held: {{ $labels.page }} {{ $labels.subject }}{{ end }}'
+      description: &advice '{{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster $labels.exported_cluster $labels.page $labels.subject }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ with . | sortByLabel "title" | first }}{{ .Labels.title }}. {{ .Labels.advice }}{{ end }}{{ else }}This page is held: no exporter can confirm it, and none has seen it end. To end it by hand, see "A page that is held" in alerting.md.{{ end }}'
       command: &command '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster $labels.exported_cluster $labels.page $labels.subject }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "command" }}{{ else }}status{{ end }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
 
   - alert: ClustermgrMemberFault
@@ -101,6 +101,10 @@ groups:
   - record: cluster_node_type:clustermgr_space_filled:ratio1h
     expr: (max by (cluster, exported_cluster, node_type) (clustermgr_space_used_bytes) - max by (cluster, exported_cluster, node_type) (clustermgr_space_used_bytes offset 1h)) / max by (cluster, exported_cluster, node_type) (clustermgr_space_total_bytes > 0)
 
+  # The alerts below look back, and must not fire for a cluster that was retired meanwhile.
+  - record: cluster:clustermgr_retired:bool
+    expr: max by (cluster, exported_cluster) (last_over_time(clustermgr_exporter_cluster_retired[1h])) unless on (cluster, exported_cluster) last_over_time(clustermgr_up[2m])
+
   # Dead hosts and faulty members make clustermgr report no space, and have their own pages.
   - alert: ClustermgrWritableSpaceCritical
     expr: |
@@ -108,7 +112,8 @@ groups:
         or last_over_time(cluster_node_type:clustermgr_space_writable:ratio[1h]) < 2 * 86400 / 3600 * min_over_time(cluster_node_type:clustermgr_space_filled:ratio1h[3h])
           and last_over_time(cluster_node_type:clustermgr_space_filled:ratio1h[1h] offset 3h))
       unless (last_over_time(cluster_node_type:clustermgr_space_writable:ratio[1h]) == 0 and on (cluster, exported_cluster) (
-        last_over_time(clustermgr_client_write_obstacle_info{kind="hosts"}[3m]) or last_over_time(cluster_page:clustermgr_page:min{page=~"quorum_down|member_fault|hosts_down|out_of_space"}[1d]) == 1)), "alertname", "WritableSpaceCritical", "", "")
+        last_over_time(clustermgr_client_write_obstacle_info{kind="hosts"}[3m]) or last_over_time(cluster_page:clustermgr_page:min{page=~"quorum_down|member_fault|hosts_down|out_of_space"}[1d]) == 1))
+      unless on (cluster, exported_cluster) cluster:clustermgr_retired:bool, "alertname", "WritableSpaceCritical", "", "")
     for: 15m
     labels: { severity: critical }
     annotations:
@@ -132,7 +137,7 @@ groups:
   - alert: ClustermgrBlobsLost
     expr: |
       label_replace(max by (cluster, exported_cluster) (increase(clustermgr_lost_blob_errors_total[15m])) > 0
-      unless on (cluster, exported_cluster) clustermgr_condition{condition="volume_at_risk"} == 1, "alertname", "BlobsLost", "", "")
+      unless on (cluster, exported_cluster) (clustermgr_condition{condition="volume_at_risk"} == 1 or cluster:clustermgr_retired:bool), "alertname", "BlobsLost", "", "")
     for: 20m
     labels: { severity: critical }
     annotations:
@@ -147,9 +152,20 @@ groups:
       max by (cluster) (label_replace(1 + 0 * clustermgr_up unless on (cluster, exported_cluster) clustermgr_cluster_info{simulated="true"}
         or 0 * clustermgr_exporter_cluster_retired, "cluster", "$1", "exported_cluster", "(.+)"))
 
+  - record: cluster:clustermgr_unwatched:bool
+    expr: last_over_time(cluster:clustermgr_watched:bool[1d]) == 1 unless cluster:clustermgr_watched:bool
+
+  # Clusters that lose their exporter together are one alert: all of them, or more than three, as with a dead shard.
+  - record: cluster:clustermgr_unwatched:count
+    expr: |
+      label_replace(count(cluster:clustermgr_unwatched:bool) > 1 unless count(cluster:clustermgr_watched:bool == 1), "cluster", "all clusters", "", "")
+      or on () label_replace(count(cluster:clustermgr_unwatched:bool) > 3, "cluster", "several clusters", "", "")
+
   - alert: ClustermgrExporterAbsent
     expr: |
-      label_replace(last_over_time(cluster:clustermgr_watched:bool[1d]) == 1 unless cluster:clustermgr_watched:bool
+      label_replace(cluster:clustermgr_unwatched:count
+      or cluster:clustermgr_unwatched:bool unless on () cluster:clustermgr_unwatched:count
+      or cluster:clustermgr_unwatched:bool and on (cluster) ALERTS{alertname="ClustermgrExporterAbsent",alertstate="firing"}
       or on () label_replace(absent(last_over_time(clustermgr_exporter_build_info[1d]) or clustermgr_up), "cluster", "all clusters", "", ""), "alertname", "ExporterAbsent", "", "")
     for: 5m
     labels: { severity: critical }

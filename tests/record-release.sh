@@ -67,4 +67,5 @@ done
 timeout 35 "${program[@]}" --clustermgr.url=http://10.0.0.2:9998 --storage.path="$work/sidecar" --web.listen-address=127.0.0.1:0 --log.level=error &
 wait
 cp "$work"/state/*.json* "$work/sidecar/members.json" "$out"
+sed -i "s#$work#/etc/clustermgr-exporter#g" "$out"/*.json*
 wc -l "$out"/*

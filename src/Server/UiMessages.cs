@@ -251,6 +251,9 @@ internal static class UiMessages
 
     public static Message MemberDoesNotAnswer => Of($"the member does not answer");
     public static Message NotPolledInTime => Of($"not every member could be polled in time");
+
+    public static Message PageIsHeld(string page) => Of($"the page {page} is held: its end has not been seen");
+
     public static Message RulesNotEvaluated => Of($"the alert rules were not evaluated yet");
 
     public static Message RuleFailed(string error) => Of($"a rule failed: {error}");

@@ -23,6 +23,18 @@ public static class ServiceActions
             cluster.State.Access.Traits = isOn ? others | trait : others;
         });
 
+    /// <summary>Sends the requests of clients that are due, and returns how many were sent and have failed so
+    /// far.</summary>
+    public static (long All, long Failed) SendClientRequests(this SimulatedCluster cluster) =>
+        cluster.Update(() =>
+        {
+            var access = cluster.State.Access;
+            cluster
+                .State.Services.FindAll(service => service.Name == SimulatedAccess.Service)
+                .ForEach(access.SendTraffic);
+            return access.Traffic.Total;
+        });
+
     public static void SetLargeMode(this SimulatedCluster cluster, LargeMode mode) =>
         cluster.Update(() =>
         {

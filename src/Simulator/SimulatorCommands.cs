@@ -67,6 +67,7 @@ public static class SimulatorCommands
             ChangeLargeMode
         ),
         ("traffic N                     clients write and read N blobs a second through each access service", Traffic),
+        ("failures PERCENT              that share of the clients' writes fails for no visible reason", Failures),
         ("fill GIB                      write GIB GiB per second; negative frees space", Fill),
         ("scenario NAME                 play a scenario, starting now", Play),
     ];
@@ -136,6 +137,7 @@ public static class SimulatorCommands
             "switch vol_inspect -",
             "fill -341.3",
             "repair normal",
+            "failures 0",
         ];
         foreach (var command in commands)
         {
@@ -386,6 +388,14 @@ public static class SimulatorCommands
     {
         cluster.Update(() => cluster.State.Access.Traffic.PerSecond = Number(args[0], 0, 100_000, "requests"));
         return $"done: {args[0]} a second";
+    }
+
+    private static string Failures(SimulatedCluster cluster, string[] args)
+    {
+        var share = Number(args[0], 0, 100, "percentages") / 100;
+        cluster.Update(() => cluster.State.Access.ErraticShare = share);
+        cluster.SetAccessTrait(AccessTraits.Erratic, share > 0);
+        return $"done: {args[0]}% of writes";
     }
 
     private static string Fill(SimulatedCluster cluster, string[] args)

@@ -2,6 +2,8 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
+using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis;
 
@@ -31,10 +33,32 @@ public sealed record ClusterMemory
 
     public PageList Paging { get; init; } = PageList.None;
 
+    /// <summary>A one-off check cannot wait, and takes each fault as lasting.</summary>
+    public bool IsOneOffCheck { get; init; }
+
+    /// <summary>The requests through all measured access services.</summary>
+    public TrafficWindow Requests { get; init; } = TrafficWindow.None;
+
+    public Traffic TotalRequests { get; init; }
+    public bool IsAnyVolumeUnreadable { get; init; }
+
     public (int? Writes, int? Reads) FailedPercent { get; init; }
 
     public PastIncident? Leading { get; init; }
 
     /// <summary>The conditions that were true in the last round, or have been unknown since they were true.</summary>
     public ImmutableArray<PastCondition> Conditions { get; init; } = [];
+
+    /// <summary>Whether a fault has lasted for the delay of its page.</summary>
+    public bool HasLasted(PageTrigger trigger, PagingSettings settings)
+    {
+        foreach (var timer in Paging.Timers)
+        {
+            if (timer.Trigger == trigger && (timer.Held >= settings.GetDelay(trigger) || Paging.IsOpen(timer.Key)))
+            {
+                return true;
+            }
+        }
+        return IsOneOffCheck;
+    }
 }

@@ -38,6 +38,9 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             HungDisks = last.Storage.FindHungDisks(),
             Leading = LeadingIncident.Remember(last.Diagnosis, last.Incidents),
             FailedPercent = (last.Clients.Writes?.FailedPercent, last.Clients.Reads?.FailedPercent),
+            Requests = last.Clients.Requests.Window,
+            TotalRequests = last.Clients.Requests.Total,
+            IsAnyVolumeUnreadable = last.Volumes.Risk.Worst?.Left < 0,
             Paging = last.Paging,
             RejectingSince = last.Clients.RejectingSince,
             Conditions = last.Diagnosis.Conditions.IsEmpty

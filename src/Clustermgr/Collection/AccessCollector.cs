@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Clients;
 using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Timing;
@@ -29,17 +28,10 @@ public sealed class AccessCollector(
         var (began, lists) = (clock.Now, _round++ % ListingRounds == 0);
         var read = await budget.RunAsync(
             [.. state.Snapshot.Access.All],
-            (AccessRecord access) => ReadAsync(access, lists, ct),
+            (AccessRecord access) => ReadAsync(access, began, lists, ct),
             ct
         );
-        state.Apply(before =>
-        {
-            var after = before with { At = clock.Now, Access = before.Access with { All = [.. read] } };
-            var added = new ClientRequests(after)
-                .Measured.Where(access => access.ReadAt >= began)
-                .Select(access => access.Intervals[^1].Traffic);
-            return after with { Access = after.Access with { Total = before.Access.Total.Add(Traffic.Sum(added)) } };
-        });
+        state.Apply(before => before with { At = clock.Now, Access = new([.. read]) });
         return true;
     }
 
@@ -51,7 +43,12 @@ public sealed class AccessCollector(
         await CollectAsync(ct);
     }
 
-    private async Task<AccessRecord> ReadAsync(AccessRecord access, bool listsClusters, CancellationToken ct)
+    private async Task<AccessRecord> ReadAsync(
+        AccessRecord access,
+        DateTimeOffset at,
+        bool listsClusters,
+        CancellationToken ct
+    )
     {
         if ((access.IsCanary ? canaryClient : client) is not { } reader)
         {
@@ -73,19 +70,12 @@ public sealed class AccessCollector(
                     : access.Probes.Add(await reader.ProbeAsync(access.Url, listsDisks: false, ct), [], clock.Now),
             };
         }
-        var analysis = state.Analysis;
-        var mayReadsFail = analysis.Volumes.Risk.Worst?.Left < 0 || analysis.Services.FindIdcsWithoutProxy().Any();
-        return access.Add(
-            counters,
-            analysis.Snapshot.Settings.Paging.FailingPercent / 100.0,
-            mayReadsFail,
-            clock.Now
-        ) with
+        return access.Add(counters, at, state.Snapshot.ToWallClock(at)) with
         {
             Probes = access.Probes.Add(new(ProbeOutcome.Answers), [], clock.Now),
-            Clusters =
-                (listsClusters || access.Clusters is null ? await reader.ListServedClustersAsync(access.Url, ct) : null)
-                ?? access.Clusters,
+            Listing =
+                (listsClusters || access.Listing is null ? await reader.ReadAccessListingAsync(access.Url, ct) : null)
+                ?? access.Listing,
         };
     }
 }

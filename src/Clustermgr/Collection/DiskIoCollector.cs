@@ -37,7 +37,7 @@ public sealed class DiskIoCollector(
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var areWritesFailing =
-            state.Snapshot.CanaryTries.Any(tries => tries.Put.IsInDoubt) || state.Snapshot.Access.IsAnyFailing;
+            state.Snapshot.CanaryTries.Any(tries => tries.Put.IsInDoubt) || state.Snapshot.HasFailedWrites;
         // Metrics are read at half the rate that the budget allows for probes.
         var interval = 2 * budget.GetInterval((areWritesFailing ? config.PollInterval : config.DiskHealthInterval) / 2);
         var due = clock.Now - interval + (config.PollInterval / 2);

@@ -15,8 +15,10 @@ public sealed record PagingSettings
     /// <summary>The expired disks of an IDC that page, if data or writes are at risk.</summary>
     public int ExpiredPercent { get; init; } = 10;
 
-    /// <summary>The failed writes or reads of an access service that page.</summary>
+    /// <summary>The failed writes or reads of clients that page.</summary>
     public int FailingPercent { get; init; } = 5;
+
+    public double FailingShare => FailingPercent / 100.0;
 
     public TimeSpan GetDelay(PageTrigger trigger) =>
         Delays.TryGetValue(trigger, out var delay)
@@ -38,6 +40,22 @@ public sealed record PagingSettings
                     _ => 0,
                 }
             );
+
+    /// <summary>How long a fault may pause without starting its delay again.</summary>
+    public static TimeSpan GetTolerance(PageTrigger trigger) =>
+        TimeSpan.FromSeconds(
+            trigger switch
+            {
+                PageTrigger.ClusterBlind
+                or PageTrigger.QuorumLost
+                or PageTrigger.NoLeader
+                or PageTrigger.MemberHangs
+                or PageTrigger.LeaderDisagreement => 0,
+                PageTrigger.LeaderFlapping => 150,
+                PageTrigger.RequestsFail => 120,
+                _ => 60,
+            }
+        );
 
     public bool Equals(PagingSettings? other) =>
         other is not null

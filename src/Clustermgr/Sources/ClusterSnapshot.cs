@@ -82,6 +82,12 @@ public sealed record ClusterSnapshot
 
     public AccessRecords Access { get; init; } = AccessRecords.None;
 
+    /// <summary>Whether any access service has recently counted many failed writes.</summary>
+    public bool HasFailedWrites =>
+        Access.All.Any(access =>
+            access.Window.GetRecent(traffic => traffic.Writes, At).Fails(Settings.Paging.FailingShare)
+        );
+
     public HostRecords Hosts { get; init; } = HostRecords.None;
 
     /// <summary>Null while the volume counts in /stat are enough to know that clients can allocate volumes.</summary>

@@ -9,7 +9,14 @@ internal static class CompactRules
     public const string TicketAlert = "ClustermgrTicket";
 
     /// <summary>Rules that only Prometheus needs.</summary>
-    public static readonly ImmutableArray<string> NotEvaluated = [TicketAlert, "cluster:clustermgr_watched:bool"];
+    public static readonly ImmutableArray<string> NotEvaluated =
+    [
+        TicketAlert,
+        "cluster:clustermgr_retired:bool",
+        "cluster:clustermgr_watched:bool",
+        "cluster:clustermgr_unwatched:bool",
+        "cluster:clustermgr_unwatched:count",
+    ];
 
     public static string ReadText() => Assets.ReadText(File);
 

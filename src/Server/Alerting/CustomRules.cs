@@ -159,6 +159,7 @@ internal static partial class CustomRules
             var known = read.Where(entry => !entry.Rule.IsAlert)
                 .Select(entry => entry.Rule.Name)
                 .Concat(series)
+                .Concat(CompactRules.NotEvaluated)
                 .Except(skippedNames)
                 .ToHashSet();
             var all = read.ConvertAll(entry => entry.Rule);

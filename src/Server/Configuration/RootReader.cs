@@ -49,10 +49,8 @@ internal static class RootReader
         var alerting = new AlertingReader(context).Read(top);
         var patterns = ClusterFiles.ReadPatterns(top, context);
         var usedNames = new NameRegistry();
-        var own =
-            top.Has("clusters") || patterns.IsEmpty
-                ? ReadClusters(top, context, usedNames, mayBeEmpty: !patterns.IsEmpty)
-                : [];
+        var mayBeEmpty = !patterns.IsEmpty || top.Has("retired_clusters");
+        var own = top.Has("clusters") || !mayBeEmpty ? ReadClusters(top, context, usedNames, mayBeEmpty) : [];
         config = config with
         {
             ClusterFiles = patterns,
@@ -126,7 +124,7 @@ internal static class RootReader
         return null;
     }
 
-    /// <param name="mayBeEmpty">True if other files can supply the clusters.</param>
+    /// <param name="mayBeEmpty">True if other files can supply the clusters, or the last one was retired.</param>
     public static ImmutableArray<ClusterConfig> ReadClusters(
         ConfigSection top,
         ConfigContext context,

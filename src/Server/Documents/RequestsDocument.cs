@@ -24,10 +24,9 @@ internal sealed class RequestsDocument(ClientRequests requests)
     /// <summary>The rates, and what they leave out.</summary>
     public Message Describe()
     {
-        var rates =
-            requests.Recent.All == 0
-                ? UiMessages.NoRequests
-                : UiMessages.RequestRates(Format(WritesPerSecond), Format(ReadsPerSecond));
+        var rates = FormatFailures() is null
+            ? UiMessages.NoRequests
+            : UiMessages.RequestRates(Format(WritesPerSecond), Format(ReadsPerSecond));
         return requests.DescribeGap() is not { } gap ? rates
             : requests.Measured.IsEmpty ? gap
             : Messages.List(rates, gap);

@@ -69,6 +69,9 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         : status.Evaluated is not { } rules ? UiMessages.RulesNotEvaluated
         : rules.Failure.Length > 0 ? UiMessages.RuleFailed(rules.Failure)
         : !isNothingFound ? null
+        : status.Analysis is { Incidents.IsEmpty: true, Paging.Open: var pages }
+        && pages.FirstOrDefault(page => page.IsUnknown) is { } held
+            ? UiMessages.PageIsHeld($"{held.Key.Kind}")
         : sidecar && status.Snapshot.LinearizableReadUp is false ? UiMessages.NoQuorumUnpolled
         : !sidecar && status.Analysis is { Raft.Leader.Up: true, Raft.QuorumMargin: null, Raft.Peers.IsEmpty: false }
             ? UiMessages.VoterUnpolled

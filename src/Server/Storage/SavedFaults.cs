@@ -3,6 +3,8 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Collection;
+using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 
@@ -11,6 +13,7 @@ namespace ClustermgrExporter.Storage;
 /// <summary>The faults of a cluster that a new process could not find again. Times are wall-clock times.</summary>
 /// <param name="FailedAt">When each failed disk was first seen; null if the disks were never listed.</param>
 /// <param name="Hangs">How long each disk was hung before it was marked broken.</param>
+/// <param name="Requests">The window of requests; null unless many of them have failed.</param>
 internal sealed record SavedFaults(
     string Cluster,
     ImmutableArray<SavedDisk> Disks,
@@ -19,7 +22,8 @@ internal sealed record SavedFaults(
     ImmutableArray<Page> Pages,
     ImmutableArray<PageTimer> Timers,
     ServicePlace[]? Reached = null,
-    MemberFault? MemberFault = null
+    MemberFault? MemberFault = null,
+    SavedRequests[]? Requests = null
 )
 {
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(3650);
@@ -69,7 +73,8 @@ internal sealed record SavedFaults(
                     .Hosts.Reached.Select(place => new ServicePlace(place.Service, place.Idc))
                     .Union(snapshot.ReachedEarlier),
             ],
-            memory.MemberFault is { } fault ? fault with { LastSeen = snapshot.ToWallClock(fault.LastSeen) } : null
+            memory.MemberFault is { } fault ? fault with { LastSeen = snapshot.ToWallClock(fault.LastSeen) } : null,
+            SavedRequests.From(memory.Requests, snapshot.WallClockOffset)
         );
     }
 
@@ -94,6 +99,9 @@ internal sealed record SavedFaults(
             new()
             {
                 Paging = new(Pages, Timers),
+                Requests = new([
+                    .. from saved in Requests ?? [] where saved.At <= start.Snapshot.At select saved.ToSample(),
+                ]),
                 MemberFault = MemberFault?.LastSeen <= start.Snapshot.At ? MemberFault : null,
                 HungDisks = Hangs.ToImmutableDictionary(
                     hang => hang.Key,
@@ -118,4 +126,31 @@ internal sealed record SavedDisk(
             Stalls = [.. Stalls.Select(stall => stall with { Since = stall.Since + offset })],
             Damage = Damage is null ? null : Damage with { ReportedAt = Damage.ReportedAt + offset },
         };
+}
+
+internal sealed record SavedRequests(DateTimeOffset At, long Writes, long FailedWrites, long Reads, long FailedReads)
+{
+    /// <summary>A large cluster always has a few failures, which must not cause a write every ten seconds.</summary>
+    private const double MinShare = 0.01;
+
+    public static SavedRequests[]? From(TrafficWindow window, TimeSpan offset) =>
+        Traffic.Sum(window.Samples.Select(sample => sample.Traffic))
+            is { Writes.FailedShare: >= MinShare }
+                or { Reads.FailedShare: >= MinShare }
+            ?
+            [
+                .. from sample in window.Samples
+                let traffic = sample.Traffic
+                select new SavedRequests(
+                    sample.At + offset,
+                    traffic.Writes.Succeeded,
+                    traffic.Writes.Failed,
+                    traffic.Reads.Succeeded,
+                    traffic.Reads.Failed
+                ),
+            ]
+            : null;
+
+    public TrafficSample ToSample() =>
+        new(At, AccessCollector.Interval, new(new(Writes, FailedWrites), new(Reads, FailedReads), 0));
 }

@@ -5,46 +5,75 @@ namespace ClustermgrSimulator.Access;
 internal sealed class ClientTraffic(SimulationState state)
 {
     private readonly Dictionary<string, Counters> _processes = [];
+    private readonly Dictionary<string, Clients> _clients = [];
 
     /// <summary>Writes a second through each access service, and as many reads.</summary>
     public double PerSecond { get; set; }
 
-    public void Restart(string host) => _processes.Remove(host);
+    /// <summary>The writes and reads of all clients so far, whether a process has counted them or not.</summary>
+    public (long All, long Failed) Total { get; private set; }
 
+    public void Restart(string host)
+    {
+        _processes.Remove(host);
+        _clients.GetValueOrDefault(host)?.At = state.Now;
+    }
+
+    /// <summary>Sends the requests that are due through an access service.</summary>
     /// <param name="failedWrites">The share of writes that fail.</param>
     /// <param name="failedReads">The share of reads that end early, after their status 200.</param>
-    public SimulatedAnswer ListAccessMetrics(string host, double failedWrites, double failedReads, AccessTraits traits)
+    /// <param name="isServed">False if the process does not respond, and so counts nothing.</param>
+    public void Send(string host, double failedWrites, double failedReads, bool isServed)
     {
-        var isSecond = traits.HasFlag(AccessTraits.Balanced) && state.Now.Second / 20 == 1;
-        var counters = Advance(isSecond ? $"second {host}" : host, out var requests);
-        var mistakes = traits.HasFlag(AccessTraits.Careless) ? 10 * requests : 0;
-        var (limited, oversized) = state.Options.Version <= ServerVersion.V350 ? (552, 553) : (429, 400);
-        Respond("access.put", 200, requests * (1 - failedWrites));
-        Respond("access.put", 500, requests * failedWrites);
-        Respond("access.put", 466, mistakes);
-        Respond("access.put", limited, mistakes);
-        Respond("access.put", oversized, mistakes);
-        Respond("access.get", 200, requests + mistakes);
-        counters.Add(
-            $"blobstore_access_download{{cluster=\"{state.Options.ClusterId}\",reason=\"-\",way=\"StatusOKError\"}}",
-            (requests * failedReads) + mistakes
-        );
-        var body = Encoding.UTF8.GetBytes(counters.Format());
-        Respond("access.metrics", 200, 1);
-        return new(200, "text/plain", body);
+        var clients = _clients.GetValueOrDefault(host) ?? (_clients[host] = new() { At = state.Now });
+        var (requests, writes, reads) = clients.Advance(state.Now, PerSecond, failedWrites, failedReads);
+        Total = (Total.All + (2 * requests), Total.Failed + writes + reads);
+        if (!isServed)
+        {
+            return;
+        }
 
-        void Respond(string api, int status, double count) =>
-            counters.Respond(
-                traits.HasFlag(AccessTraits.NoApi) ? "" : api,
-                status,
-                traits.HasFlag(AccessTraits.Filtered) && status == 200 ? 0 : count
+        var mistakes = state.Access.Traits.HasFlag(AccessTraits.Careless) ? 10 * requests : 0;
+        var (limited, oversized) = state.Options.Version <= ServerVersion.V350 ? (552, 553) : (429, 400);
+        Respond(host, "access.put", 200, requests - writes);
+        Respond(host, "access.put", 500, writes);
+        Respond(host, "access.put", 466, mistakes);
+        Respond(host, "access.put", limited, mistakes);
+        Respond(host, "access.put", oversized, mistakes);
+        Respond(host, "access.get", 200, requests + mistakes);
+        FindAccess(host)
+            .Add(
+                $"blobstore_access_download{{cluster=\"{state.Options.ClusterId}\",reason=\"-\",way=\"StatusOKError\"}}",
+                reads + mistakes
             );
     }
+
+    public SimulatedAnswer ListAccessMetrics(string host)
+    {
+        var body = Encoding.UTF8.GetBytes(FindAccess(host).Format());
+        Respond(host, "access.metrics", 200, 1);
+        return new(200, "text/plain", body);
+    }
+
+    private void Respond(string host, string api, int status, long count) =>
+        FindAccess(host)
+            .Respond(
+                state.Access.Traits.HasFlag(AccessTraits.NoApi) ? "" : api,
+                status,
+                state.Access.Traits.HasFlag(AccessTraits.Filtered) && status == 200 ? 0 : count
+            );
+
+    private Counters FindAccess(string host) =>
+        Find(
+            state.Access.Traits.HasFlag(AccessTraits.Balanced) && state.Now.Second / 20 == 1 ? $"second {host}" : host
+        );
 
     /// <summary>A damaged disk fails each of its ten writes a second.</summary>
     public string ListShardMetrics(SimulatedService blobnode, IEnumerable<Disk> disks)
     {
-        var counters = Advance(blobnode.Host, out var requests);
+        var counters = Find(blobnode.Host);
+        var writes = 10 * (state.Now - counters.At).TotalSeconds;
+        counters.At = state.Now;
         var api = state.Options.Version < ServerVersion.V350 ? "blobnode.shard" : "blobnode.shard.put";
         foreach (
             var disk in disks.Where(disk =>
@@ -52,7 +81,6 @@ internal sealed class ClientTraffic(SimulationState state)
             )
         )
         {
-            var writes = 10 * requests / PerSecond;
             counters.Respond(
                 api,
                 disk.Device.Fault switch
@@ -68,11 +96,39 @@ internal sealed class ClientTraffic(SimulationState state)
         return counters.Format();
     }
 
-    private Counters Advance(string host, out double requests)
+    private Counters Find(string host) => _processes.GetValueOrDefault(host) ?? (_processes[host] = new(state.Now));
+
+    /// <summary>Turns rates into whole requests, and carries the fractions over.</summary>
+    private sealed class Clients
     {
-        var counters = _processes.GetValueOrDefault(host) ?? (_processes[host] = new(state.Now));
-        (requests, counters.At) = (PerSecond * (state.Now - counters.At).TotalSeconds, state.Now);
-        return counters;
+        private double _requests,
+            _failedWrites,
+            _failedReads;
+
+        public DateTimeOffset At { get; set; }
+
+        public (long Requests, long FailedWrites, long FailedReads) Advance(
+            DateTimeOffset now,
+            double perSecond,
+            double writeShare,
+            double readShare
+        )
+        {
+            var requests = Take(ref _requests, perSecond * (now - At).TotalSeconds);
+            At = now;
+            return (
+                requests,
+                Take(ref _failedWrites, requests * writeShare),
+                Take(ref _failedReads, requests * readShare)
+            );
+        }
+
+        private static long Take(ref double carried, double more)
+        {
+            var whole = (long)((carried += more) + 1e-9);
+            carried -= whole;
+            return whole;
+        }
     }
 
     private sealed class Counters(DateTimeOffset started)

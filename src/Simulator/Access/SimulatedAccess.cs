@@ -27,7 +27,7 @@ public enum AccessTraits
     /// <summary>Clients send invalid requests, cancel downloads, and read deleted blobs.</summary>
     Careless = 64,
 
-    /// <summary>A third of the writes fail for no visible reason; with Shared, in the other cluster.</summary>
+    /// <summary>Writes, by default a third, fail for no visible reason; with Shared, in the other cluster.</summary>
     Erratic = 128,
 
     /// <summary>metric_config.disable_api is set, so the counters do not name the request.</summary>
@@ -69,6 +69,8 @@ internal sealed class SimulatedAccess(SimulationState state)
 
     public AccessTraits Traits { get; set; }
 
+    public double ErraticShare { get; set; } = 1 / 3.0;
+
     public ClientTraffic Traffic => field ??= new(state);
 
     public int BlobCount => _blobs.Values.Count(blob => blob.Data is not null);
@@ -89,7 +91,7 @@ internal sealed class SimulatedAccess(SimulationState state)
             ("POST", "/get") => Get(service, request),
             ("POST", "/delete") => Delete(request),
             ("GET", "/metrics") => ListMetrics(service),
-            ("GET", "/access/status") => CreateStatus(),
+            ("GET", "/access/status") => CreateStatus(service),
             _ => SimulatedAnswer.UnknownPath,
         };
 
@@ -177,18 +179,24 @@ internal sealed class SimulatedAccess(SimulationState state)
 
     private SimulatedAnswer ListMetrics(SimulatedService service)
     {
+        SendTraffic(service);
+        return Traffic.ListAccessMetrics(service.Host);
+    }
+
+    public void SendTraffic(SimulatedService service)
+    {
         var volumes = Traffic.PerSecond > 0 ? state.Volumes.All : [];
-        var isCutOff = service.Fault == ProcessFault.Stranded || FindDeadProxy(service) is not null;
+        var isServed = service is { Online: true, Fault: not (ProcessFault.Blocked or ProcessFault.Starting) };
+        var isCutOff = !isServed || service.Fault == ProcessFault.Stranded || FindDeadProxy(service) is not null;
         var writes =
             isCutOff || !HasSpace() ? 1
-            : Traits.HasFlag(AccessTraits.Erratic) ? 1 / 3.0
+            : Traits.HasFlag(AccessTraits.Erratic) ? ErraticShare
             : GetShare(volume => !volume.IsWritable);
-        return Traffic.ListAccessMetrics(
-            service.Host,
-            writes,
-            isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20)),
-            Traits
-        );
+        Traffic.Send(service.Host, writes, isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20)), isServed);
+        if (service is { Online: false, Fault: not ProcessFault.Hung })
+        {
+            Traffic.Restart(service.Host);
+        }
 
         double GetShare(Func<Volume, bool> fails) => volumes.Count(fails) / Math.Max(1.0, volumes.Count);
     }
@@ -265,12 +273,12 @@ internal sealed class SimulatedAccess(SimulationState state)
             ? blob
             : null;
 
-    private SimulatedAnswer CreateStatus()
+    private SimulatedAnswer CreateStatus(SimulatedService access)
     {
         JsonNode[] own = [CreateCluster(state.Options.ClusterId, HasSpace())];
         var clusters = Traits.HasFlag(AccessTraits.Shared) ? own.Append(CreateCluster(OtherCluster, true)) : own;
         var proxies = state
-            .Services.FindAll(service => service is { Name: Proxy, Online: true })
+            .Services.FindAll(service => service is { Name: Proxy, Online: true } && service.Idc == access.Idc)
             .Select(proxy => proxy.Host);
         return SimulatedAnswer.Json(
             new JsonObject

@@ -8,24 +8,18 @@ public sealed class RequestCountersTests
     [Theory]
     [InlineData("access-healthy", 0)]
     [InlineData("access-stranded", 74)]
-    public async Task FailedReadsAreCountedDespiteTheirStatus200(string name, long failed)
+    public async Task FailedReadsAreNoSuccessesDespiteTheirStatus200(string name, long failed)
     {
         var access = new AccessRecord(new("http://access:9500"), IsCanary: false);
         for (var sample = 1; sample <= 2; sample++)
         {
             await using var body = Open($"{name}-{sample}");
-            access = access.Add(
-                await AccessCounters.ParseAsync(body, Ct),
-                0.05,
-                mayReadsFail: false,
-                DateTimeOffset.UnixEpoch.AddMinutes(sample)
-            );
+            var at = DateTimeOffset.UnixEpoch.AddMinutes(sample);
+            access = access.Add(await AccessCounters.ParseAsync(body, Ct), at, at);
         }
 
-        Assert.Equal(
-            (failed, failed, failed == 0),
-            (access.Recent.Writes.Failed, access.Recent.Reads.Failed, access.Recent.Reads.Succeeded > 0)
-        );
+        var (writes, reads, cutShort) = Assert.Single(access.Window.Samples).Traffic;
+        Assert.Equal((failed, failed, failed == 0), (writes.Failed, cutShort, reads.Succeeded > 0));
     }
 
     [Theory]

@@ -195,7 +195,11 @@ public sealed class CanaryTests : IDisposable
         await _canary.TryAsync(Ct);
         _cluster.SetService("PROXY", online: false, "z0");
         await _canary.TryAsync(Ct);
-        Assert.EndsWith("connect: connection refused", Tries.Put.Last!.Error, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "connection refused: it has no proxy for the cluster",
+            Tries.Put.Last!.Error,
+            StringComparison.Ordinal
+        );
         Assert.Equal("", Tries.Get.Last!.Error);
 
         _clock.Advance(TimeSpan.FromSeconds(30));

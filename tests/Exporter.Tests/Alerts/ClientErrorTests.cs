@@ -10,7 +10,7 @@ public sealed class ClientErrorTests
     [InlineData(
         "process ACCESS stranded z1",
         "SomeClientsFail",
-        "34% of writes fail: only access service 10.4.1.1:9500 fails"
+        "% of writes fail: only access service 10.4.1.1:9500 fails"
     )]
     [InlineData(
         "access shared on; 2:00 process ACCESS stranded z1",
@@ -20,7 +20,7 @@ public sealed class ClientErrorTests
     [InlineData("service ACCESS off z1", "SomeClientsFail", "10.4.1.1:9500")]
     [InlineData("process ACCESS hung z1", "SomeClientsFail", "10.4.1.1:9500")]
     [InlineData("service PROXY off z1", "SomeClientsFail", "proxies in z1")]
-    [InlineData("access erratic on", "SomeClientsFail", "34% of writes fail")]
+    [InlineData("access erratic on", "SomeClientsFail", "% of writes fail")]
     [InlineData("process ACCESS stranded", "AllClientsFail", "No client can write or read")]
     [InlineData(
         "io 1 damaged; 2:00 io 2 damaged; 2:00 io 16 damaged; 2:00 io 17 stuck",

@@ -86,13 +86,13 @@ public sealed class CompactRulesTests
     }
 
     [Fact]
-    public void AFaultThatComesAndGoesOpensTwoIncidents()
+    public void AFaultThatComesAndGoesOpensTwoIncidentsAndOneMoreAfterTenMinutes()
     {
         var input = Play(30, Flapping, "canary");
 
-        Assert.Equal([true, true], input.GetSentPages(Matrix.Compact).Select(page => page.To is not null));
+        Assert.Equal([true, true, true], input.GetSentPages(Matrix.Compact).Select(page => page.To is not null));
         Assert.Equal(
-            2,
+            3,
             AlertmanagerModel.Shipped.Notify(input.GetSentPages(Matrix.Rules), 1800).Count(sent => sent.IsFiring)
         );
     }

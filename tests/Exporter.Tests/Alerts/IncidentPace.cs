@@ -29,7 +29,7 @@ internal static partial class IncidentPace
     [GeneratedRegex(@"\b(io|disks?)\b")]
     private static partial Regex OfDisks();
 
-    [GeneratedRegex(@"\b(host|idc z\d (on|off)|process|mount|firewall|BLOBNODE)\b")]
+    [GeneratedRegex(@"\b(host|idc z\d (on|off)|process|mount|firewall|blind|BLOBNODE)\b")]
     private static partial Regex OfHosts();
 
     [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|fault|fail|lose|gone)\b")]

@@ -254,8 +254,8 @@ public sealed class IncidentTests
     {
         var firings = Matrix.Timeline(Incidents.Named("all-proxies-die-and-the-exporter-restarts")).Firings;
 
-        // Each of the three IDCs has its symptom and its Outage.
-        Assert.Equal(6, firings.Length);
+        // Each of the three IDCs has its symptom, and they share one Outage.
+        Assert.Equal(4, firings.Length);
         Assert.All(
             firings,
             firing => Assert.True(firing.From.TotalMinutes < 5 && firing.To >= TimeSpan.FromMinutes(8))

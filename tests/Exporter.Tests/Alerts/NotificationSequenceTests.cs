@@ -19,9 +19,11 @@ public sealed class NotificationSequenceTests
         ["a-disk-breaks-and-repair-is-off"] = (2, 2),
         ["two-disks-hang-and-writes-fail"] = (1, 1),
         ["writes-fail-soon-after-a-disk-paged-as-hung"] = (2, 1),
-        ["writes-fail-long-after-a-disk-paged-as-hung"] = (3, 2),
+        ["writes-fail-long-after-a-disk-paged-as-hung"] = (2, 1),
         ["hung-disks-in-two-idcs-are-marked-broken"] = (1, 1),
         ["a-repair-lacks-a-host"] = (2, 0),
+        // Clients fail for over ten minutes.
+        ["a-leader-hangs"] = (2, 2),
         // Duplicates: an inhibition of these would hide them behind an unrelated or a silenced page, too.
         ["both-followers-killed"] = (2, 2),
         ["an-idc-with-the-leading-scheduler-dies-for-three-minutes"] = (2, 2),
@@ -32,7 +34,6 @@ public sealed class NotificationSequenceTests
         "a-client-has-no-proxy",
         "a-proxy-hangs",
         "a-blobnode-hangs",
-        "a-leader-hangs",
         "scenario-member-isolated",
         "the-machine-of-a-member-vanishes-and-clients-cannot-write",
         "a-partitioned-member-is-stopped",

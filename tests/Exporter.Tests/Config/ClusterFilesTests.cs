@@ -22,6 +22,12 @@ public sealed class ClusterFilesTests : IDisposable
         Assert.Equal(["own"], Load(One("own", 3)).Config!.Clusters.Select(cluster => cluster.Name));
     }
 
+    [Theory]
+    [InlineData("retired_clusters: [prod]")]
+    [InlineData("clusters: []\nretired_clusters: [prod]")]
+    public void TheLastClusterCanBeRetired(string text) =>
+        Assert.Equal(["prod"], Load(text).Config?.RetiredClusters ?? []);
+
     [Fact]
     public void SecretPathIsRelativeToTheClusterFile()
     {

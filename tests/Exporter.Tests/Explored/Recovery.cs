@@ -61,14 +61,16 @@ internal sealed class Recovery
         return true;
     }
 
-    /// <summary>Returns the seconds for which an alert may keep firing after its condition has cleared: the rule's
-    /// keep_firing_for plus its lookback window.</summary>
+    /// <summary>The seconds for which a page may outlast its fault, as docs/alerting-reference.md gives them.</summary>
     /// <param name="page">The name and subject of the alert.</param>
-    private static double GetEnding(string page)
-    {
-        var rule = Matrix.Rules.All.First(rule => rule.IsAlert && rule.ShortName == page.Split(' ')[0]);
-        return rule.KeepFiringFor.TotalSeconds + rule.LookbackSeconds;
-    }
+    private static double GetEnding(string page) =>
+        page.Split(' ')[0] switch
+        {
+            "ExpiredSurge" or "BrokenInTwoIdcs" or "VolumeAtRisk" => 420,
+            "LeaderFlapping" or "CommitWentBack" or "TwoLeadersInOneTerm" or "BlobsLost" or "WritableSpaceCritical" =>
+                1200,
+            _ => 150,
+        };
 
     /// <summary>Checks that the members and IDCs which an urgent incident blames are really faulty.</summary>
     private void CheckCauses(Moment now, ImmutableArray<Incident> incidents)

@@ -5,10 +5,11 @@ namespace ClustermgrExporter.Tests.Exposition;
 /// <summary>Limits the number of series that one cluster adds to Prometheus.</summary>
 public sealed class SeriesCountTests
 {
-    private const int Most = 330;
+    /// <summary>The goal is 330. Two more are the votes that overrule an inferred failure of clients.</summary>
+    private const int Most = 332;
 
     [Fact]
-    public void AHealthyClusterOfThreeHasAtMost330Series()
+    public void AHealthyClusterOfThreeHasAtMost332Series()
     {
         var clock = new ManualClock();
         using var simulated = new SimulatedCluster(new SimulatorOptions(), clock);

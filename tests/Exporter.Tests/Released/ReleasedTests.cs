@@ -53,7 +53,9 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
             )
             select $"{firing.Groups[2]} {firing.Groups[1]} {Regex.Replace(firing.Groups[3].Value, "=\"[^\"]*\"", "")}";
 
-        AssertKept(Lines($"{version}/alerts.txt"), declared.Concat(fired).Append("Watchdog none"));
+        // AllClientsFail has no labels of a disk: with them, a silence of that disk would hide an outage.
+        string[] allowed = ["Watchdog none", "AllClientsFail critical cluster,disk_id,host,page,subject"];
+        AssertKept(Lines($"{version}/alerts.txt"), declared.Concat(fired).Concat(allowed));
     }
 
     [Theory]

@@ -2,6 +2,7 @@ using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Clients;
@@ -9,64 +10,118 @@ namespace Clustermgr.Analysis.Clients;
 /// <summary>The fifth stage of the analysis: whether clients can write and read.</summary>
 /// <param name="WritesByMember">For each member, in configured order: whether its clients would write.</param>
 /// <param name="InferredWrites">Whether clients can write, based only on the members' responses.</param>
-/// <param name="Writes">The same, with the canary and real requests.</param>
+/// <param name="Assumed">Whether they can write and read, with the canary too.</param>
+/// <param name="Writes">The same, with real requests too.</param>
 public sealed record ClientAnalysis(
     DiskAnalysis Storage,
     ClientRequests Requests,
     ImmutableArray<ClientWrites?> WritesByMember,
     ClientAnswer? InferredWrites,
     DateTimeOffset? RejectingSince,
+    (ClientAnswer? Writes, ClientAnswer? Reads) Assumed,
     ClientAnswer? Writes,
     ClientAnswer? Reads
 )
 {
     public MemberAnalysis Raft => Storage.Raft;
-
     public HostAnalysis Services => Storage.Services;
-
     public ClusterSnapshot Snapshot => Storage.Snapshot;
 
-    /// <summary>The names of the access services that do not respond.</summary>
-    public IEnumerable<string> DeadAccess =>
-        Snapshot
-            .Canaries.Where(canary => canary.IsUnresponsive)
-            .Select(canary => canary.Access)
-            .Union(Requests.Get(AccessState.Down).Select(access => access.Name));
+    public ClientImpact Impact { get; } = ClientImpact.Decide(Requests, Assumed.Writes, Assumed.Reads);
 
-    /// <summary>The names of the access services that fail by their own fault. One also fails alone if its IDC lacks a
-    /// proxy, or if its proxy's volumes are on faulty disks; in the second case it can still read.</summary>
-    public IEnumerable<string> StrandedAccess =>
-        from access in Requests.Faulty
-        where Requests.FailsAlone(access) && !Services.FindIdcsWithoutProxy().Any() && !DeadAccess.Contains(access.Name)
+    /// <summary>The access services that fail by their own fault. One also fails alone if its IDC lacks a proxy, or if
+    /// its proxy's volumes are on faulty disks; in the second case it can still read.</summary>
+    public IEnumerable<AccessRecord> StrandedAccess =>
+        from access in Requests.Get(AccessState.Failing)
         where
-            access.Recent.Reads.Fails(ClientRequests.NearlyAll)
+            Requests.FailsAlone(access)
+            && !Services.FindIdcsWithoutProxy().Any()
+            && !Requests.Dead.Contains(access.Name)
+        where
+            Requests.GetVerdicts(access).Reads.Answer == ClientCan.No
             || (
                 Services.Hosts.Unhealthy.IsEmpty
                 && Storage.Health.Unhealthy.IsEmpty
                 && Storage.FailingShards.IsEmpty
                 && InferredWrites?.Obstacle is null
             )
-        select access.Name;
+        select access;
+
+    /// <summary>Whether requests also fail through an access service that is not stranded, and has a working proxy. A
+    /// dead access service or proxy cannot be the reason for that.</summary>
+    public bool FailsElsewhere => FindFailingWithProxy(Services, Requests).Except(StrandedAccess).Any();
+
+    /// <summary>Whether nothing suggests that clients fail, even if they send no requests.</summary>
+    public bool SeemToWork => Impact.Level == ImpactLevel.None || (!Impact.Fails && Writes is { Obstacle: null });
+
+    /// <summary>Whether enough has succeeded to rule out what another exporter has measured for longer.</summary>
+    public bool IsSuccessSeen =>
+        Impact.Level == ImpactLevel.None
+        && (
+            !Requests.CanMeasure
+            || Requests.AreClean
+            || Assumed.Writes is { IsOnPurpose: true }
+            || (Requests.Writes.Recent.All == 0 && Impact.IsMeasured)
+        );
+
+    /// <summary>The names of the access services that answer the canary, or the request for their counters.</summary>
+    public IEnumerable<string> RespondingAccess =>
+        [
+            .. from same in Snapshot.CanaryTries.GroupBy(tries => tries.Access)
+            where same.All(tries => tries is { Put: { IsInDoubt: false, Last: not null }, Get.IsInDoubt: false })
+            select same.Key,
+            .. from access in Snapshot.Access.All
+            where access is { IsCanary: false, ReadFailure: null, Window.Samples.IsEmpty: false }
+            select access.Name,
+        ];
 
     public static ClientAnalysis Analyze(MemberAnalysis raft, HostAnalysis services, DiskAnalysis storage)
     {
         var (snapshot, memory) = (raft.Snapshot, raft.Memory);
-        var requests = new ClientRequests(snapshot);
         var byMember = ImmutableArray.CreateRange(raft.Members, member => ClientWrites.FromMember(storage, member));
         var inferred = Explain(storage, ClientAnswers.FromMembers(services, byMember));
+        var requests = new ClientRequests(
+            services,
+            inferred is { Answer: ClientCan.No, Obstacle: WriteObstacle.ReadOnly }
+        );
         DateTimeOffset? since = inferred?.Obstacle is null ? null : memory.RejectingSince ?? snapshot.At;
-        var writes = requests.AddTo(ClientAnswers.Write(snapshot, inferred, since), traffic => traffic.Writes);
-        var reads = requests.AddTo(ClientAnswers.Read(services), traffic => traffic.Reads);
+        var (writes, reads) = (ClientAnswers.Write(snapshot, inferred, since), ClientAnswers.Read(services));
         return new(
             storage,
             requests,
             byMember,
             inferred,
             since,
-            Steady(Explain(storage, writes), memory.FailedPercent.Writes),
-            Steady(reads, memory.FailedPercent.Reads)
+            (writes, reads),
+            Steady(
+                Explain(storage, ClientAnswers.AddRequests(Widen(writes), requests, both => both.Writes)),
+                memory.FailedPercent.Writes
+            ),
+            Steady(ClientAnswers.AddRequests(Widen(reads), requests, both => both.Reads), memory.FailedPercent.Reads)
         );
+
+        ClientAnswer? Widen(ClientAnswer? answer) =>
+            answer?.Obstacle == WriteObstacle.Proxies && FindFailingWithProxy(services, requests).Any()
+                ? answer with
+                {
+                    Obstacle = WriteObstacle.Requests,
+                    Where = [],
+                }
+                : answer;
     }
+
+    private static IEnumerable<AccessRecord> FindFailingWithProxy(HostAnalysis services, ClientRequests requests) =>
+        requests
+            .Get(AccessState.Failing)
+            .Where(access =>
+                services.FindIdcsWithoutProxy().ToList() is var idcs
+                && (
+                    idcs.Count == 0
+                    || access.Listing!.Proxies.Any(url =>
+                        services.Hosts.Find(url) is { } proxy && !idcs.Contains(proxy.Idc)
+                    )
+                )
+            );
 
     /// <summary>Whether all blobnodes are up again while the statistics of members still say otherwise.</summary>
     private static bool AreHostsRecovering(DiskAnalysis storage, ClientAnswer answer) =>
@@ -87,8 +142,11 @@ public sealed record ClientAnalysis(
     private static ClientAnswer? Explain(DiskAnalysis storage, ClientAnswer? answer)
     {
         if (
-            answer?.Obstacle
-            is not (WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes or WriteObstacle.Canary)
+            answer
+            is not (
+                { Obstacle: WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes }
+                or { IsUnexplained: true }
+            )
         )
         {
             return answer;
@@ -100,7 +158,7 @@ public sealed record ClientAnalysis(
             ?? Blame(WriteObstacle.Vanished, member => member.BlocksHeartbeats)
             ?? Blame(WriteObstacle.CutOff, member => member.Raft == RaftStanding.Partitioned)
             ?? (
-                isRecovering && answer.Obstacle != WriteObstacle.Canary
+                isRecovering && !answer.IsUnexplained
                     ? answer with
                     {
                         Obstacle = WriteObstacle.Returning,
@@ -119,9 +177,9 @@ public sealed record ClientAnalysis(
                 : null;
     }
 
-    /// <summary>Keeps the previous percentage while it is within a fifth, because it becomes a label value.</summary>
+    /// <summary>Keeps the previous percentage while it is within a tenth, because it becomes a label value.</summary>
     private static ClientAnswer? Steady(ClientAnswer? answer, int? before) =>
-        answer?.FailedPercent is { } now && before is { } old && Math.Abs(now - old) * 5 <= now
+        answer?.FailedPercent is { } now && before is { } old && Math.Abs(now - old) * 10 <= now
             ? answer with
             {
                 FailedPercent = old,

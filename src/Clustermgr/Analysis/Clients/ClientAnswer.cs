@@ -23,15 +23,20 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// that was briefly hung rejects clients only until it has refreshed its disk statistics.</summary>
     public bool? IsLasting { get; init; } = false;
 
+    /// <summary>Whether requests fail, and the members show no reason.</summary>
+    public bool IsUnexplained => Obstacle is WriteObstacle.Canary or WriteObstacle.Requests;
+
+    /// <summary>Whether the cluster takes no writes because all members are read-only, or because it is new.</summary>
+    internal bool IsOnPurpose =>
+        this is { Answer: ClientCan.No, Obstacle: WriteObstacle.ReadOnly or WriteObstacle.NoVolume };
+
     public Message Word =>
         Answer switch
         {
             ClientCan.Yes when Obstacle is not null => Messages.AtRisk,
             ClientCan.Sometimes when Obstacle == WriteObstacle.Proxies => Messages.NotIn(JoinedWhere),
             ClientCan.Sometimes when Obstacle == WriteObstacle.CodeModes => Messages.NotWith(JoinedWhere),
-            ClientCan.Sometimes when Obstacle == WriteObstacle.Canary && !Where.IsEmpty => Messages.NotThrough(
-                JoinedWhere
-            ),
+            ClientCan.Sometimes when IsUnexplained && !Where.IsEmpty => Messages.NotThrough(JoinedWhere),
             ClientCan.Yes => Messages.Yes,
             ClientCan.Sometimes => Messages.OnAndOff,
             ClientCan.No => Messages.No,
@@ -43,11 +48,11 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// <summary>The obstacle as text, or the canary errors if no cause is known. Empty without an obstacle.</summary>
     public Message Reason => Conclusion ?? Message.Verbatim(Errors);
 
-    /// <summary>The obstacle as text; null if there is no obstacle, or only a canary reports a failure.</summary>
+    /// <summary>The obstacle as text; null if there is no obstacle, or only requests show a failure.</summary>
     internal Message? Conclusion =>
         Obstacle switch
         {
-            null or WriteObstacle.Canary => null,
+            null or WriteObstacle.Canary or WriteObstacle.Requests => null,
             WriteObstacle.NoQuorum => Messages.NoQuorum,
             WriteObstacle.Hangs => Messages.HungMemberBlocks(JoinedWhere),
             WriteObstacle.Vanished => Messages.UnreachableMemberBlocks(JoinedWhere),

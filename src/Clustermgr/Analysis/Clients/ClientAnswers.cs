@@ -49,6 +49,61 @@ internal static class ClientAnswers
         return AddAttempts(answer, canaries, canary => canary.Get);
     }
 
+    /// <summary>Adds what real clients get to what the members and the canary show.</summary>
+    /// <param name="kind">Selects the verdict on writes or on reads.</param>
+    public static ClientAnswer? AddRequests(
+        ClientAnswer? assumed,
+        ClientRequests requests,
+        Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind
+    )
+    {
+        var verdict = kind((requests.Writes, requests.Reads));
+        if (assumed is { Failing.IsEmpty: false })
+        {
+            return verdict.Answer == ClientCan.No ? assumed with { Answer = ClientCan.No } : assumed;
+        }
+
+        var dead = requests.IsAnyDead ? requests.Get(AccessState.Down).ToList() : [];
+        var failing = requests.Measured.RemoveAll(access =>
+            kind(requests.GetVerdicts(access)) is var own && !(own.Fails || (verdict.Fails && own.Recent.Failed > 0))
+        );
+        if (!verdict.Fails && dead.Count + failing.Length == 0)
+        {
+            // Successes say nothing about another IDC or code mode.
+            return verdict.IsFresh && assumed is { Obstacle: not (WriteObstacle.Proxies or WriteObstacle.CodeModes) }
+                ? assumed with
+                {
+                    Answer = ClientCan.Yes,
+                }
+                : assumed;
+        }
+
+        List<(string Name, string Error)> errors =
+        [
+            .. dead.Select(access => (access.Name, "no response")),
+            .. failing.Select(access => (access.Name, "server errors")),
+        ];
+        var isEverywhere = errors.Count == requests.Snapshot.Access.All.Length;
+        var known = assumed is { Obstacle: not null } and not { Answer: ClientCan.No, Obstacle: WriteObstacle.ReadOnly }
+            ? assumed
+            : new(default, WriteObstacle.Requests, isEverywhere ? [] : [.. errors.Select(error => error.Name).Take(5)]);
+        return known with
+        {
+            Answer =
+                requests.AreAllDead ? ClientCan.No
+                : verdict.Fails ? verdict.Answer!.Value
+                : known.Answer == ClientCan.No ? ClientCan.No
+                : ClientCan.Sometimes,
+            Failing = [.. errors],
+            FailedPercent =
+                (verdict.Fails || dead.Count == 0)
+                && !requests.Get(AccessState.Shared).Any()
+                && verdict.Recent is { Failed: > 0, FailedShare: { } share }
+                    ? (int)Math.Ceiling(Math.Round(100 * share, 3))
+                    : null,
+        };
+    }
+
     private static ClientAnswer? AddAttempts(
         ClientAnswer? answer,
         List<CanaryTries> all,
@@ -165,11 +220,7 @@ internal static class ClientAnswers
         analysis.FindIdcsWithoutProxy().ToList() switch
         {
             [] => null,
-            var dead when analysis.Hosts.Get(ServiceRecord.Proxy).All(proxy => dead.Contains(proxy.Idc)) => new(
-                ClientCan.No,
-                WriteObstacle.Proxies,
-                []
-            ),
+            _ when analysis.AreAllProxiesDown => new(ClientCan.No, WriteObstacle.Proxies, []),
             var dead => new(ClientCan.Sometimes, WriteObstacle.Proxies, [.. dead]),
         };
 

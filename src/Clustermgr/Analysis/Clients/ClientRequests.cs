@@ -1,4 +1,5 @@
-using Clustermgr.Configuration;
+using System.Collections.Immutable;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
@@ -9,127 +10,181 @@ namespace Clustermgr.Analysis.Clients;
 /// <summary>What real clients get, from the counters of the access services.</summary>
 public sealed class ClientRequests
 {
-    /// <summary>From this share on, all requests count as failing.</summary>
-    internal const double NearlyAll = 0.9;
-
     private static readonly TimeSpan LoadBalancerRetention = TimeSpan.FromMinutes(15);
 
-    private readonly ClusterSnapshot _snapshot;
-    private readonly bool _doAnyWritesWork;
+    /// <summary>A new process must count for this long before it says that no request fails: failures can come in
+    /// waves.</summary>
+    private static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
 
-    public ClientRequests(ClusterSnapshot snapshot)
+    private readonly Dictionary<string, (RequestVerdict Writes, RequestVerdict Reads)> _verdicts;
+    private readonly bool _mayReadsFail;
+
+    /// <param name="isReadOnly">Whether the cluster rejects all writes on purpose, so that they prove nothing.</param>
+    public ClientRequests(HostAnalysis services, bool isReadOnly)
     {
-        _snapshot = snapshot;
-        _doAnyWritesWork = snapshot.Access.All.Any(access =>
-            access is { ReadFailure: null, FailingSince: null, Recent.Writes.FailedShare: 0 }
+        var (snapshot, memory) = (services.Snapshot, services.Raft.Memory);
+        Snapshot = snapshot;
+        _mayReadsFail = memory.IsAnyVolumeUnreadable || services.FindIdcsWithoutProxy().Any();
+        _verdicts = snapshot.Access.All.ToDictionary(
+            access => access.Name,
+            access =>
+                (
+                    isReadOnly ? default : Decide(access.Window, traffic => traffic.Writes),
+                    Decide(access.Window, traffic => Classify(traffic).Reads)
+                )
         );
         Measured = snapshot.Access.All.RemoveAll(access => GetState(access) > AccessState.Failing);
-        Recent = Traffic.Sum(Measured.Select(access => access.Recent));
+        Dead =
+        [
+            .. snapshot
+                .Canaries.Where(canary => canary.IsUnresponsive)
+                .Select(canary => canary.Access)
+                .Union(Get(AccessState.Down).Select(access => access.Name)),
+        ];
+
+        // A shared service counts only while it fails alone, so its successes would never replace its failures.
+        var areAllShared = snapshot.Access.All.All(access => GetState(access) == AccessState.Shared);
+        (Window, Total) = (areAllShared ? TrafficWindow.None : memory.Requests, memory.TotalRequests);
+        var added = Measured
+            .Select(access => access.Window.Samples[^1])
+            .Where(sample => !(sample.At <= Window.NewestAt))
+            .ToList();
+        if (added.Count > 0)
+        {
+            var sum = Traffic.Sum(added.Select(sample => Classify(sample.Traffic)));
+            Total = Total.Add(sum);
+            Window = Window.Add(
+                new(
+                    added.Max(sample => sample.At),
+                    added.Min(sample => sample.Length),
+                    isReadOnly ? sum with { Writes = default } : sum
+                ),
+                RequestVerdict.Retention
+            );
+        }
+
+        Writes = isReadOnly ? default : Limit(Decide(Window, traffic => traffic.Writes));
+        Reads = Limit(Decide(Window, traffic => traffic.Reads));
+
+        // A service that is shared with other clusters is left out of the sum, but it may be serving this one.
+        RequestVerdict Limit(RequestVerdict verdict) =>
+            verdict.Answer == ClientCan.No && Get(AccessState.Shared).Any(access => GetVerdicts(access).Writes.IsFresh)
+                ? verdict with
+                {
+                    Answer = ClientCan.Sometimes,
+                }
+                : verdict;
     }
 
+    public ClusterSnapshot Snapshot { get; }
     public ImmutableArray<AccessRecord> Measured { get; }
 
-    public Traffic Recent { get; }
+    /// <summary>The requests through all measured services, across their restarts.</summary>
+    public TrafficWindow Window { get; }
 
-    /// <summary>The services that have been down, or failing, for longer than a restart or a burst.</summary>
-    public IEnumerable<AccessRecord> Faulty => _snapshot.Access.All.Where(IsFaulty);
+    /// <summary>The requests that were counted for this cluster since the exporter started.</summary>
+    public Traffic Total { get; }
 
-    /// <summary>Whether a service is neither known to work nor to be faulty.</summary>
-    public bool IsUndecided =>
-        _snapshot.Access.All.Any(access =>
-            !IsFaulty(access)
-            && GetState(access) is var state
-            && (
-                state is AccessState.Down or AccessState.Failing
-                || (
-                    state == AccessState.Unmeasured
-                    && (
-                        access.FailingSince is not null
-                        || access is { IsCanary: false, ReadFailure: null, Intervals.IsEmpty: true }
-                    )
-                )
-            )
+    public RequestVerdict Writes { get; }
+    public RequestVerdict Reads { get; }
+
+    /// <summary>The names of the access services that do not respond.</summary>
+    public ImmutableArray<string> Dead { get; }
+
+    /// <summary>False if neither a member nor a host answers, because the exporter's own network may be down.</summary>
+    public bool IsAnyDead =>
+        !Dead.IsEmpty
+        && (
+            !Snapshot.AreAllMembersDown
+            || Snapshot.Access.All.Any(access => access.Probes.Verdict is ProbeOutcome.Refused or ProbeOutcome.Hung)
         );
 
+    public bool AreAllDead => IsAnyDead && Snapshot.Access.All.All(access => Dead.Contains(access.Name));
+
+    /// <summary>Whether the counters of a listed service are used, or will be once it answers.</summary>
+    public bool CanMeasure =>
+        Snapshot.Access.All.Any(access =>
+            !access.IsCanary
+            && GetState(access) is var state
+            && (state <= AccessState.Down || (state == AccessState.Unmeasured && access.ReadFailure is null))
+        );
+
+    /// <summary>Whether enough writes were counted, for long enough, to rule out that requests fail.</summary>
+    public bool AreClean =>
+        Writes.Recent.FailedShare < FailingShare
+        && !Get(AccessState.Failing).Any()
+        && Snapshot.At - Window.Samples[0].At
+            >= (Writes.Recent.All >= TrafficWindow.EnoughRequests ? CleanAfter : TrafficWindow.MaxReach);
+
+    /// <summary>Whether a listed service has not been counted yet.</summary>
+    public bool IsStarting =>
+        Snapshot.Access.All.Any(access =>
+            access is { IsCanary: false, ReadFailure: null } && GetState(access) == AccessState.Unmeasured
+        );
+
+    private double FailingShare => Snapshot.Settings.Paging.FailingShare;
+
     public IEnumerable<AccessRecord> Get(AccessState state) =>
-        _snapshot.Access.All.Where(access => GetState(access) == state);
+        Snapshot.Access.All.Where(access => GetState(access) == state);
+
+    public (RequestVerdict Writes, RequestVerdict Reads) GetVerdicts(AccessRecord access) => _verdicts[access.Name];
 
     public AccessState GetState(AccessRecord access) =>
         access switch
         {
             { Probes.Verdict: ProbeOutcome.Refused or ProbeOutcome.Hung or ProbeOutcome.Unreachable } =>
                 AccessState.Down,
-            _ when _snapshot.At - access.SwitchedAt < LoadBalancerRetention => AccessState.LoadBalancer,
-            { Clusters: null } or { Intervals.IsEmpty: true } => AccessState.Unmeasured,
-            { Counters.HasSuccesses: false } => AccessState.Unusable,
-            { ReadFailure: not null } when _snapshot.At - access.ReadAt > Thresholds.RequestsStaleAfter =>
+            _ when Snapshot.At - access.SwitchedAt < LoadBalancerRetention => AccessState.LoadBalancer,
+            { Listing: null } or { CountsSuccesses: null } or { Window.Samples.IsEmpty: true } =>
                 AccessState.Unmeasured,
-            { Clusters: [_, ..] served } when _snapshot.ClusterId is { } id && !served.Contains(id) =>
+            { CountsSuccesses: false } => AccessState.Unusable,
+            { ReadFailure: not null } when Snapshot.At - access.ReadAt > Thresholds.RequestsStaleAfter =>
+                AccessState.Unmeasured,
+            { Listing.Clusters: [_, ..] served } when Snapshot.ClusterId is { } id && !served.Contains(id) =>
                 AccessState.OtherCluster,
-            { Clusters.Count: > 1 } when !FailsAlone(access) => AccessState.Shared,
-            _ => access.FailingSince is null ? AccessState.Healthy : AccessState.Failing,
+            { Listing.Clusters.Count: > 1 }
+                when !(GetVerdicts(access).Writes.Answer == ClientCan.No && FailsAlone(access)) => AccessState.Shared,
+            _ => GetVerdicts(access) is ({ Fails: false }, { Fails: false })
+                ? AccessState.Healthy
+                : AccessState.Failing,
         };
 
-    /// <summary>Whether every write through this service fails, while those through another one work.</summary>
+    /// <summary>Whether all writes through this service fail, at least at times, while those through another one
+    /// work.</summary>
     public bool FailsAlone(AccessRecord access) =>
-        _doAnyWritesWork && access.FailingSince is not null && access.Recent.Writes.Fails(NearlyAll);
+        GetVerdicts(access).Writes is { Fails: true } writes
+        && (
+            writes.Answer == ClientCan.No
+            || access.Window.Samples.Any(sample =>
+                Snapshot.At - sample.At < TrafficWindow.Minute
+                && sample.Traffic.Writes is { Failed: >= 3, FailedShare: >= RequestVerdict.NearlyAll }
+            )
+        )
+        && _verdicts.Values.Any(other => other.Writes.IsFresh);
 
     /// <summary>Requests per second, and the share that fails. The windows of the services differ in length.</summary>
     public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
     {
-        var all = Measured.Sum(access => access.GetRate(kind(access.Recent).All));
-        return (
-            Measured.IsEmpty ? null : all,
-            all > 0 ? Measured.Sum(access => access.GetRate(kind(access.Recent).Failed)) / all : null
-        );
-    }
-
-    /// <summary>Adds the measured failures to what the members and the canary show.</summary>
-    internal ClientAnswer? AddTo(ClientAnswer? answer, Func<Traffic, RequestCount> kind)
-    {
-        var share = _snapshot.Settings.Paging.FailingPercent / 100.0;
-        var isOnPurpose = answer is { Answer: ClientCan.No, Obstacle: WriteObstacle.ReadOnly };
-        var failing = Faulty
-            .Where(access => GetState(access) == AccessState.Down || (!isOnPurpose && kind(access.Recent).Fails(share)))
-            .ToList();
-        if (failing.Count == 0 || answer is { Failing.IsEmpty: false })
+        var (all, failed) = (0.0, 0.0);
+        foreach (var access in Measured)
         {
-            return answer;
+            var (count, length) = access.Window.Sum(
+                traffic => kind(Classify(traffic)),
+                Snapshot.At,
+                TrafficWindow.Minute,
+                TrafficWindow.EnoughRequests
+            );
+            all += count.All / Math.Max(1, length.TotalSeconds);
+            failed += count.Failed / Math.Max(1, length.TotalSeconds);
         }
-        var (_, failed) = GetRate(kind);
-        var areAll = failing.Count == _snapshot.Access.All.Length && !(failed < NearlyAll);
-        var known =
-            answer is { Obstacle: not null } && !isOnPurpose
-                ? answer
-                : new(
-                    default,
-                    WriteObstacle.Canary,
-                    failing.Count == _snapshot.Access.All.Length
-                        ? []
-                        : [.. failing.Select(access => access.Name).Take(5)]
-                );
-        return known with
-        {
-            Answer = areAll || known.Answer == ClientCan.No ? ClientCan.No : ClientCan.Sometimes,
-            Failing =
-            [
-                .. failing.Select(access =>
-                    (access.Name, GetState(access) == AccessState.Down ? "no response" : "server errors")
-                ),
-            ],
-            IsLasting = true,
-            // The clients of a service that is down are not counted anywhere.
-            FailedPercent =
-                Get(AccessState.Down).Any() || failed is null
-                    ? null
-                    : (int)Math.Ceiling(Math.Round(100 * failed.Value, 3)),
-        };
+
+        return (Measured.IsEmpty ? null : all, all > 0 ? failed / all : null);
     }
 
     /// <summary>Says why the requests of some or all services are not counted; null if all are.</summary>
     public Message? DescribeGap() =>
-        _snapshot.Access.All.IsEmpty ? Messages.RequestsNotMeasured
-        : _snapshot.Access.All.Where(access => !Measured.Contains(access)).ToList() is [var first, ..] others
+        Snapshot.Access.All.IsEmpty ? Messages.RequestsNotMeasured
+        : Snapshot.Access.All.Where(access => !Measured.Contains(access)).ToList() is [var first, ..] others
             ? (others.Count == 1 ? DescribeGap(first) : Messages.AndOthers(DescribeGap(first), others.Count - 1))
         : null;
 
@@ -141,7 +196,7 @@ public sealed class ClientRequests
             AccessState.Unusable => access switch
             {
                 { Counters.HidesApi: true } => Messages.AccessHidesApi(access.Name),
-                { Clusters: [] } => Messages.AccessIsForeign(access.Name),
+                { Listing.Clusters: [] } => Messages.AccessIsForeign(access.Name),
                 _ => Messages.AccessHidesSuccesses(access.Name),
             },
             AccessState.Shared => Messages.AccessIsShared(access.Name),
@@ -151,13 +206,12 @@ public sealed class ClientRequests
                 : Messages.AccessNotMeasuredYet(access.Name),
         };
 
-    private bool IsFaulty(AccessRecord access) =>
-        GetState(access) switch
-        {
-            AccessState.Down => !_snapshot.AreAllMembersDown
-                && _snapshot.At - access.Probes.Since >= _snapshot.Settings.Paging.GetDelay(PageTrigger.AccessDown),
-            AccessState.Failing => _snapshot.At - access.FailingSince
-                >= _snapshot.Settings.Paging.GetDelay(PageTrigger.RequestsFail),
-            _ => false,
-        };
+    private RequestVerdict Decide(TrafficWindow window, Func<Traffic, RequestCount> kind) =>
+        RequestVerdict.Decide(window, kind, FailingShare, Snapshot.At);
+
+    /// <summary>Reads that ended early count as failed only if something else shows a fault.</summary>
+    private Traffic Classify(Traffic traffic) =>
+        _mayReadsFail || (traffic.Writes.FailedShare >= FailingShare && traffic.CutShort > traffic.Reads.Succeeded)
+            ? new(traffic.Writes, traffic.Reads.Add(new RequestCount(0, traffic.CutShort)), 0)
+            : traffic;
 }

@@ -40,6 +40,9 @@ public enum WriteObstacle
     /// <summary>Canary writes fail, and no cause is known.</summary>
     Canary,
 
+    /// <summary>Requests of real clients fail, or their access service is dead, and no other cause is known.</summary>
+    Requests,
+
     /// <summary>All proxies of an IDC are offline, so clients in that IDC can neither write nor read.</summary>
     Proxies,
 

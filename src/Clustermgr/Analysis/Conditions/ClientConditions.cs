@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Clients;
+using Clustermgr.Configuration;
 using Clustermgr.Sources.Canary;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
@@ -34,14 +35,32 @@ internal static class ClientConditions
         );
         return
         [
-            FindFailing(ConditionKind.CanaryCannotWrite, tries => tries.Put, analysis.Writes, "Writes"),
-            FindFailing(ConditionKind.ClientsCannotRead, tries => tries.Get, analysis.Reads, "Reads"),
-            // If no member responds either, the exporter's own network may be down.
+            FindFailing(
+                ConditionKind.CanaryCannotWrite,
+                tries => tries.Put,
+                analysis.Assumed.Writes,
+                analysis.Writes,
+                "Writes"
+            ),
+            FindFailing(
+                ConditionKind.ClientsCannotRead,
+                tries => tries.Get,
+                analysis.Assumed.Reads,
+                analysis.Reads,
+                "Reads"
+            ),
+            FindFailingRequests(
+                ConditionKind.WriteRequestsFail,
+                analysis.Requests.Writes,
+                tries => tries.Put,
+                "Writes"
+            ),
+            FindFailingRequests(ConditionKind.ReadRequestsFail, analysis.Requests.Reads, tries => tries.Get, "Reads"),
             ConditionKind.AccessUnresponsive.Decide(
-                !snapshot.AreAllMembersDown && analysis.DeadAccess.Concat(analysis.StrandedAccess).Any(),
+                analysis.Requests.IsAnyDead || analysis.StrandedAccess.Any(),
                 () =>
                     [
-                        analysis.DeadAccess.Any()
+                        analysis.Requests.IsAnyDead
                             ? "An access service is not responding."
                             : "The other access services work.",
                     ]
@@ -95,19 +114,48 @@ internal static class ClientConditions
         Condition FindFailing(
             ConditionKind kind,
             Func<CanaryTries, CanaryHistory> get,
+            ClientAnswer? assumed,
             ClientAnswer? answer,
             string requests
         ) =>
-            // A stalled disk counts as hung within seconds. Wait for that, so that the page can name the disk.
-            answer?.Obstacle == WriteObstacle.Canary
+            // A stalled disk counts as hung within seconds. Wait for that, so that the alert can name the disk.
+            answer is { IsUnexplained: true }
             && analysis.Storage.Health.IsHangPending
                 ? kind.Unknown
                 : kind.Decide(
-                    answer is { Failing.IsEmpty: false },
+                    assumed is { Failing.IsEmpty: false } || KeepsFailing(analysis, answer),
                     isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null)
-                        && !analysis.Requests.IsUndecided,
+                        && answer is not { Failing.IsEmpty: false }
+                        && !analysis.Requests.IsStarting,
                     () => DescribeFailing(answer!, requests)
                 );
+
+        // Without traffic it is unknown whether requests would work, unless nothing could ever count them.
+        Condition FindFailingRequests(
+            ConditionKind kind,
+            RequestVerdict verdict,
+            Func<CanaryTries, CanaryHistory> get,
+            string requests
+        ) =>
+            kind.Decide(
+                verdict.Fails,
+                isKnown: verdict.Answer is not null
+                    || !analysis.Requests.CanMeasure
+                    || snapshot.CanaryTries.Any(tries => get(tries).IsFailing is false)
+                    || analysis.Assumed.Writes is { IsOnPurpose: true },
+                () => [$"{requests} of clients fail."]
+            );
+    }
+
+    /// <summary>The classic alerts have no delay for real requests, so their conditions wait for that of the page.</summary>
+    private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer)
+    {
+        var (memory, settings) = (analysis.Raft.Memory, analysis.Snapshot.Settings.Paging);
+        return answer is { Failing.IsEmpty: false }
+            && (
+                memory.HasLasted(PageTrigger.RequestsFail, settings)
+                || memory.HasLasted(PageTrigger.AccessDown, settings)
+            );
     }
 
     private static IEnumerable<Condition> FindRejectionsBy(
@@ -134,12 +182,13 @@ internal static class ClientConditions
     {
         // Without a leader, it is unknown whether any volumes can still be allocated.
         var writes = analysis.Writes;
-        if (analysis.Raft.Leader is not { Up: true } && writes is not { Failing.IsEmpty: false })
+        var isMeasured = analysis.Assumed.Writes is { Failing.IsEmpty: false } || KeepsFailing(analysis, writes);
+        if (analysis.Raft.Leader is not { Up: true } && !isMeasured)
         {
             return ConditionKind.ClientsCannotWrite.Unknown;
         }
 
-        var isLasting = writes is null ? false : writes.IsLasting;
+        var isLasting = isMeasured | (writes is null ? false : writes.IsLasting);
         return ConditionKind.ClientsCannotWrite.Decide(
             isLasting is false && MayFailAgain(analysis) ? null : isLasting,
             () =>

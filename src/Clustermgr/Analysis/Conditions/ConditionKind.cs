@@ -67,6 +67,8 @@ public sealed class ConditionKind
         IsAlwaysExported = true,
     };
     public static readonly ConditionKind ClientsCannotRead = new(Scope.Cluster, Role.ClientImpact);
+    public static readonly ConditionKind WriteRequestsFail = new(Scope.Cluster, Role.ClientImpact) { HasAlert = false };
+    public static readonly ConditionKind ReadRequestsFail = new(Scope.Cluster, Role.ClientImpact) { HasAlert = false };
     public static readonly ConditionKind ClientTurnedAway = new(Scope.Member, Role.Auxiliary)
     {
         IsAlwaysExported = true,

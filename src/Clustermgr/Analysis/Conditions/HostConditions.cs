@@ -59,7 +59,9 @@ internal static class HostConditions
             // Report an explicit No to override other exporters that cannot reach these proxies. Do so only if the
             // state is known, because any known value releases an alert that the rules are holding.
             .. proxies
-                .Where(proxy => isKnown && proxy.Probes.Verdict == ProbeOutcome.Answers)
+                .Where(proxy =>
+                    isKnown && (proxy.Probes.Verdict == ProbeOutcome.Answers || analysis.DoClientsWriteThrough([proxy]))
+                )
                 .DistinctBy(proxy => proxy.Idc)
                 .Select(proxy => ConditionKind.ProxiesDown.No with { Subject = new(Idc: proxy.Idc) }),
         ];
@@ -100,7 +102,7 @@ internal static class HostConditions
         return ConditionKind.ConnectionsBlocked.Decide(
             blocked.Any()
                 && (
-                    analysis.Snapshot.Access.IsAnyFailing
+                    analysis.Snapshot.HasFailedWrites
                     || analysis.Snapshot.CanaryTries.Any(tries =>
                         tries.Put.IsFailing is true || tries.Get.IsFailing is true || tries.Put.Latency.IsSlow
                     )

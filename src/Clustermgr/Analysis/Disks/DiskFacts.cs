@@ -104,4 +104,14 @@ public static class DiskFacts
             : state == DiskState.Broken ? idc.Broken
             : idc.Repairing;
     }
+
+    /// <summary>Whether the expired disks of an IDC reach paging.expired_percent of those in service.</summary>
+    internal static bool AreManyExpired(DiskAnalysis analysis, string type, string idc) =>
+        Idcs(analysis.Statistics)
+            .Any(row =>
+                (row.Type, row.Idc.Idc) == (type, idc)
+                && 100.0 * analysis.CountExpired(row.Type, row.Idc)
+                    >= (double)analysis.Snapshot.Settings.Paging.ExpiredPercent
+                        * (row.Idc.Total - (row.Idc.Repaired ?? 0) - (row.Idc.Dropped ?? 0))
+            );
 }

@@ -58,6 +58,7 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
                 .Where(idc =>
                     idc.All(Fails)
                     && (used.Contains(idc.Key) || idc.Any(proxy => proxy.WasLive || proxy.Probes.HasAnswered))
+                    && !DoClientsWriteThrough([.. idc])
                 )
                 .Select(idc => idc.Key)
                 .Order(StringComparer.Ordinal);
@@ -73,6 +74,23 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
                 var liveness => liveness.IsUnavailable,
             };
     }
+
+    public bool AreAllProxiesDown =>
+        FindIdcsWithoutProxy().ToList() is [_, ..] idcs
+        && Hosts.Get(ServiceRecord.Proxy).All(proxy => idcs.Contains(proxy.Idc));
+
+    /// <summary>Whether clients have written through these proxies since their probes began to fail. A measurement
+    /// outranks a probe, which a firewall may block.</summary>
+    public bool DoClientsWriteThrough(List<HostState> proxies) =>
+        Snapshot.Access.All.Any(access =>
+            access.HasWrittenThrough(
+                proxies.Select(proxy => proxy.Url),
+                proxies.Max(proxy =>
+                    proxy.ExpiredSince > proxy.Probes.Since ? proxy.ExpiredSince.Value : proxy.Probes.Since
+                ),
+                Snapshot.Settings.Paging.FailingShare
+            )
+        );
 
     /// <summary>The leading scheduler if it is known; otherwise all failed schedulers, since any may be it.</summary>
     public IEnumerable<HostState> FindLeadingSchedulers() =>

@@ -9,7 +9,7 @@ namespace Clustermgr.Analysis.Incidents;
 internal static class Causes
 {
     private static readonly ImmutableArray<ConditionKind> OfClients =
-        [ClientsCannotWrite, CanaryCannotWrite, ClientsCannotRead],
+        [ClientsCannotWrite, CanaryCannotWrite, ClientsCannotRead, WriteRequestsFail, ReadRequestsFail],
         OfRaft =
 
         [
@@ -50,6 +50,8 @@ internal static class Causes
         OfStatistics = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
         OfRepair = [DiskBroken, DiskRepairing, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
+    private static readonly ImmutableArray<WriteObstacle> Unexplained = [WriteObstacle.Canary, WriteObstacle.Requests];
+
     public static readonly ImmutableArray<Cause> All =
     [
         new(
@@ -86,7 +88,7 @@ internal static class Causes
             Page = PageKind.QuorumDown,
             Impact = Impact.ClientsSoon,
             ImpactText = Messages.WritesMayBeAtRisk,
-            Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.NoQuorum, .. Unexplained],
             Never = Messages.NeverRestartServices,
             FixedWhen = Messages.FixedMembersAnswer,
         },
@@ -100,7 +102,7 @@ internal static class Causes
         {
             Page = PageKind.MemberFault,
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Hangs, .. Unexplained],
             Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = Messages.FixedFast,
         },
@@ -130,7 +132,7 @@ internal static class Causes
         {
             Page = PageKind.QuorumDown,
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, .. Unexplained],
             Never = Messages.NeverRestartServices,
             FixedWhen = Messages.FixedQuorum,
         },
@@ -142,7 +144,7 @@ internal static class Causes
         {
             Page = PageKind.MemberFault,
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.Hangs, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Hangs, .. Unexplained],
             Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = Messages.FixedWritesAndQuorum,
         },
@@ -154,7 +156,7 @@ internal static class Causes
         {
             Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Vanished, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Vanished, .. Unexplained],
             Never = Messages.NeverTouchWaitingBlobnodes,
             FixedWhen = Messages.FixedWritesAndQuorum,
         },
@@ -163,7 +165,7 @@ internal static class Causes
             Page = PageKind.MemberFault,
             IsLocal = true,
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.CutOff, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.CutOff, .. Unexplained],
             Never = Messages.NeverRestartMemberOrBlobnode,
             FixedWhen = Messages.FixedWritesAndQuorum,
         },
@@ -172,7 +174,7 @@ internal static class Causes
             Page = PageKind.MemberFault,
             IsLocal = true,
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.Removed, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Removed, .. Unexplained],
             FixedWhen = Messages.FixedMemberStopped,
         },
         new("member_read_only", MemberCauses.FindReadOnly, [ReadOnlyMember, .. OfClients])
@@ -204,7 +206,7 @@ internal static class Causes
                 WriteObstacle.Volumes,
                 WriteObstacle.CodeModes,
                 WriteObstacle.Proxies,
-                WriteObstacle.Canary,
+                .. Unexplained,
             ],
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedIdcHeartbeats,
@@ -219,7 +221,7 @@ internal static class Causes
             Page = PageKind.SomeClientsFail,
             IsLocal = true,
             Impact = Impact.SomeClients,
-            Obstacles = [WriteObstacle.Proxies, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Proxies, .. Unexplained],
             FixedWhen = Messages.FixedProxyAnswers,
             IsProbed = true,
         },
@@ -235,21 +237,21 @@ internal static class Causes
             IsLocal = true,
             Impact = Impact.SomeClients,
             IsProbed = true,
-            Obstacles = [WriteObstacle.Canary],
+            Obstacles = Unexplained,
             FixedWhen = Messages.FixedWritesAndReads,
         },
         new("connections_blocked", HostCauses.FindBlockedHosts, [ConnectionsBlocked, .. OfClients])
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Canary],
+            Obstacles = Unexplained,
             FixedWhen = Messages.FixedWritesAndReads,
         },
         new("hosts_down", HostCauses.FindFailedBlobnodes, [.. OfClients, .. OfHosts])
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, .. Unexplained],
             Never = Messages.NeverSetBrokenEarly,
             FixedWhen = Messages.FixedHeartbeats,
             IsProbed = true,
@@ -270,7 +272,7 @@ internal static class Causes
         {
             Page = PageKind.DiskHung,
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.Volumes, WriteObstacle.NoVolume, WriteObstacle.CodeModes, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Volumes, WriteObstacle.NoVolume, WriteObstacle.CodeModes, .. Unexplained],
             Never = Messages.NeverRestartWithDeadDisk,
             FixedWhen = Messages.FixedDiskWorksOrBroken,
             IsProbed = true,
@@ -283,7 +285,7 @@ internal static class Causes
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Canary],
+            Obstacles = Unexplained,
             Never = Messages.NeverRestartWithDeadDisk,
             FixedWhen = Messages.FixedShards,
         },
@@ -295,7 +297,7 @@ internal static class Causes
         {
             Page = PageKind.OutOfSpace,
             Impact = Impact.ClientsSoon,
-            Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, WriteObstacle.Canary],
+            Obstacles = [WriteObstacle.Hosts, WriteObstacle.Volumes, WriteObstacle.CodeModes, .. Unexplained],
             Never = Messages.NeverPullBrokenDisk,
             FixedWhen = Messages.FixedWrites,
         },
@@ -326,7 +328,7 @@ internal static class Causes
                 WriteObstacle.Hosts,
                 WriteObstacle.Volumes,
                 WriteObstacle.CodeModes,
-                WriteObstacle.Canary,
+                .. Unexplained,
             ],
             FixedWhen = Messages.FixedWrites,
         },
@@ -338,20 +340,20 @@ internal static class Causes
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
-            Obstacles = [WriteObstacle.Canary],
+            Obstacles = Unexplained,
             FixedWhen = Messages.FixedFast,
         },
         new("disk_slow", analysis => DiskCauses.FindSlow(analysis, slowsClients: true), [DiskSlow, .. OfClients])
         {
             Impact = Impact.LessRedundancy,
             ImpactText = Messages.ClientsAreSlow,
-            Obstacles = [WriteObstacle.Canary],
+            Obstacles = Unexplained,
             FixedWhen = Messages.FixedDiskDropped,
         },
         new("cause_unknown", StorageCauses.FindUnexplained, OfClients)
         {
             Impact = Impact.SomeClients,
-            Obstacles = [WriteObstacle.Canary],
+            Obstacles = Unexplained,
             FixedWhen = Messages.FixedWritesAndReads,
         },
         new(

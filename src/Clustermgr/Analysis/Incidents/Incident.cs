@@ -49,7 +49,7 @@ public sealed record Incident(
     internal bool IsLocal { get; init; }
 
     /// <summary>Whether this is the cause that failing clients are attributed to.</summary>
-    internal bool IsFelt { get; init; }
+    internal bool FailsClients { get; init; }
 
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
 
@@ -70,6 +70,9 @@ public sealed record Incident(
 
     /// <summary>Whether clients are affected now or soon, or data is at risk.</summary>
     public bool IsUrgent => Impact <= Impact.ClientsSoon;
+
+    /// <summary>Whether the cause would explain a condition of this kind about the whole cluster.</summary>
+    internal bool CanExplain(ConditionKind kind) => Explains(kind.No);
 
     /// <summary>The title with a lowercase first letter, unless it starts with an acronym such as EC6P6.</summary>
     public string InSentence => char.IsUpper(Title[1]) ? Title : char.ToLowerInvariant(Title[0]) + Title[1..];

@@ -33,21 +33,23 @@ internal static partial class IncidentFinder
             foreach (var fault in cause.Find(analysis))
             {
                 var explained = left.FindAll(condition => cause.IsExplained(fault, condition));
-                var isFelt = IsFelt(writes, cause) || IsFelt(reads, cause);
+                var failsClients =
+                    (Explains(cause, writes) || Explains(cause, reads))
+                    && !(cause.Page == PageKind.SomeClientsFail && analysis.Clients.FailsElsewhere);
 
                 // Without a leader, no condition counts the disks of a dead IDC. Probes still prove it.
                 var isProven = cause.IsProbed && !fault.Hosts.IsEmpty && !analysis.Snapshot.AreAllMembersDown;
                 if (
                     explained.TrueForAll(condition => condition.Kind.Role == ConditionRole.Auxiliary)
-                    && !isFelt
+                    && !failsClients
                     && !isProven
                 )
                 {
                     continue;
                 }
-                found.Add(Create(analysis, cause, fault, explained, isFelt ? (writes, reads) : default));
+                found.Add(Create(analysis, cause, fault, explained, failsClients ? (writes, reads) : default));
                 left.RemoveAll(explained.Contains);
-                if (isFelt)
+                if (failsClients)
                 {
                     (writes, reads) = (null, null);
                 }
@@ -62,7 +64,7 @@ internal static partial class IncidentFinder
                 .GroupBy(condition => condition.Kind)
                 .Select(same => CreateOwn(analysis, [.. same]))
         );
-        if ((writes?.Obstacle ?? reads?.Obstacle) is not (null or WriteObstacle.Canary))
+        if ((writes?.Obstacle is null ? reads : writes) is { Obstacle: not null, IsUnexplained: false })
         {
             found.Add(CreateOfClients(analysis, writes, reads));
         }
@@ -97,7 +99,7 @@ internal static partial class IncidentFinder
             : incident;
     }
 
-    private static bool IsFelt(ClientAnswer? answer, Cause cause) =>
+    private static bool Explains(Cause cause, ClientAnswer? answer) =>
         answer?.Obstacle is { } obstacle && cause.Obstacles.Contains(obstacle);
 
     private static Incident Create(
@@ -111,7 +113,7 @@ internal static partial class IncidentFinder
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
         if (
             cause.Page is null
-            && clients.Writes is { FailedPercent: not null, Obstacle: WriteObstacle.Canary, Where: [var access] }
+            && clients.Writes is { FailedPercent: not null, IsUnexplained: true, Where: [var access] }
         )
         {
             impactText = Messages.AllThrough(impactText, access);
@@ -147,7 +149,7 @@ internal static partial class IncidentFinder
             IsProbed = cause.IsProbed,
             Page = cause.Page,
             IsLocal = cause.IsLocal,
-            IsFelt = clients != default,
+            FailsClients = clients != default,
             Hosts = fault.Hosts,
             Risk = (fault.Caveat, cause.StatesRisk ? analysis.Volumes.RiskText : null) switch
             {
@@ -206,12 +208,12 @@ internal static partial class IncidentFinder
         )
         {
             Fault = why,
-            IsFelt = true,
+            FailsClients = true,
             Explains = condition => condition.Kind.Role == ConditionRole.ClientImpact,
         };
     }
 
-    private static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
+    public static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
         (writes?.Answer, reads?.Answer) switch
         {
             (ClientCan.No, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanWriteOrRead),

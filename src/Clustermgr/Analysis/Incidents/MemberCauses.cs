@@ -122,7 +122,7 @@ internal static class MemberCauses
                 condition.Kind == ConditionKind.NoLeader
                     ? Leads(analysis.Raft, member)
                     : condition.Kind == ConditionKind.MemberDown
-                        || analysis.Clients.Writes?.Obstacle is WriteObstacle.Hangs or WriteObstacle.Canary,
+                        || analysis.Clients.Writes is { Obstacle: WriteObstacle.Hangs } or { IsUnexplained: true },
         };
 
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>

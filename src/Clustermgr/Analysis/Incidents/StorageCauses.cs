@@ -24,7 +24,10 @@ internal static class StorageCauses
 
     public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis)
     {
-        var (dead, stranded) = (analysis.Clients.DeadAccess.ToList(), analysis.Clients.StrandedAccess.ToList());
+        var (dead, stranded) = (
+            analysis.Clients.Requests.Dead.ToList(),
+            analysis.Clients.StrandedAccess.Select(access => access.Name).ToList()
+        );
         return dead.Count + stranded.Count == 0 ? [] : [Create(dead, stranded)];
 
         static Fault Create(List<string> dead, List<string> stranded) =>
@@ -46,8 +49,8 @@ internal static class StorageCauses
             };
     }
 
-    /// <summary>Reports canary failures that have no known cause. Suppressed right after a process has recovered,
-    /// because clients take a while to use it again.</summary>
+    /// <summary>Reports failing requests that have no known cause. A canary is not believed right after a process has
+    /// recovered, because clients take a while to use the process again.</summary>
     public static IEnumerable<Fault> FindUnexplained(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -57,16 +60,30 @@ internal static class StorageCauses
             || snapshot.Hosts.All.Any(host =>
                 host.Probes.Verdict == ProbeOutcome.Answers && snapshot.At - host.Probes.Since < ClientsRecoverWithin
             );
-        return !isRecovering && GetFailing(analysis) is [_, ..] failing
-            ? [new(Messages.NoCauseFound, new RemediationStep(RemediationAction.FindCause, failing))]
-            : [];
+        var requests = analysis.Clients.Requests;
+        ImmutableArray<string> failing =
+        [
+            .. (isRecovering ? [] : GetFailing(analysis)).Union(
+                from access in requests.Measured
+                let own = requests.GetVerdicts(access)
+                where !analysis.Raft.AreHeartbeatsUnreliable(snapshot.At)
+                where
+                    own.Writes.IsCurrent
+                    || own.Reads.IsCurrent
+                    || (requests.Writes.IsCurrent && own.Writes.Recent.Failed > 0)
+                select access.Name
+            ),
+        ];
+        return failing.IsEmpty
+            ? []
+            : [new(Messages.NoCauseFound, new RemediationStep(RemediationAction.FindCause, failing))];
     }
 
     /// <summary>The access services whose canaries fail. Omits canaries whose last attempt succeeded, although they
     /// still count as failing until they have succeeded several times.</summary>
     private static ImmutableArray<string> GetFailing(ConditionAnalysis analysis)
     {
-        var isUnexplained = analysis.Clients.Writes?.Obstacle == WriteObstacle.Canary;
+        var isUnexplained = analysis.Clients.Writes is { IsUnexplained: true };
         return
         [
             .. analysis
@@ -74,8 +91,7 @@ internal static class StorageCauses
                     ((isUnexplained && canary.Put.IsFailing is true) || canary.Get.IsFailing is true)
                     && canary is not { Put.Last.Error: "", Get.Last.Error: "" }
                 )
-                .Select(canary => canary.Access)
-                .Union(analysis.Clients.Requests.Faulty.Select(access => access.Name), StringComparer.Ordinal),
+                .Select(canary => canary.Access),
         ];
     }
 }

@@ -5,17 +5,18 @@ namespace Clustermgr.Analysis.Paging;
 /// <summary>A reason to wake somebody, from the end of its delay until recovery has been seen.</summary>
 /// <param name="Advice">The risk, the remediation and the details, without the title.</param>
 /// <param name="Conditions">The names of the conditions that must be known before the page can resolve.</param>
-/// <param name="Felt">The worst client impact soon after the page began, which its responder knows about.</param>
 public sealed record Page(
     PageKey Key,
     DateTimeOffset Since,
     TimeSpan HoldDown,
     string Title,
     string Advice,
-    ImmutableArray<string> Conditions,
-    Impact Felt
+    ImmutableArray<string> Conditions
 )
 {
+    /// <summary>Unused. Version 1.5.0 cannot read a stored page without this field.</summary>
+    public Impact Felt { get; } = Impact.None;
+
     /// <summary>Null unless clients fail, or soon will.</summary>
     public OutageScope? Scope { get; init; }
 

@@ -1,23 +1,44 @@
+using System.Collections.Immutable;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>A fault that pages if it lasts.</summary>
-internal sealed record PageCandidate(PageKey Key, PageTrigger Trigger, Condition Condition, Incident? Incident)
+/// <param name="Needs">The conditions that must be known before the page can resolve.</param>
+internal sealed record PageCandidate(
+    PageKey Key,
+    PageTrigger Trigger,
+    Incident? Incident,
+    params ImmutableArray<ConditionKind> Needs
+)
 {
     /// <summary>The delay of a fault that keeps its page open, but opens none.</summary>
-    public static readonly TimeSpan Never = TimeSpan.MaxValue;
+    public static readonly TimeSpan Never = TimeSpan.FromDays(3650);
+
+    public Subject Subject { get; init; } = Subject.Cluster;
+
+    /// <summary>The details. If no cause is known, the first sentence is the title.</summary>
+    public ImmutableArray<Message> Sentences { get; init; } = [];
 
     /// <summary>Extends the trigger's delay.</summary>
     public TimeSpan MinDelay { get; init; }
 
+    /// <summary>How long the fault is known to have lasted, whatever its timer says.</summary>
+    public TimeSpan MinHeld { get; init; }
+
     public OutageScope? Scope { get; init; }
 
-    /// <summary>The impact on clients that the fault is known to have.</summary>
-    public Impact Felt { get; init; } = Impact.None;
+    public static PageCandidate From(PageKey key, PageTrigger trigger, Condition condition, Incident? incident) =>
+        new(key, trigger, incident, condition.Kind) { Subject = condition.Subject, Sentences = condition.Sentences };
 
-    /// <summary>Whether clients fail without a cause, and may still be recovering from an open page's fault.</summary>
-    public bool IsAftermath { get; init; }
+    public PageCandidate Waiting(TimeSpan delay) => delay > MinDelay ? this with { MinDelay = delay } : this;
+
+    public PageCandidate Saying(params IEnumerable<string> sentences) =>
+        this with
+        {
+            Sentences = [.. sentences.Select(Message.Verbatim)],
+        };
 }

@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
@@ -35,7 +34,8 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
             .Select(proxy => PageKey.ForProxies(proxy.Idc)),
     ];
 
-    /// <summary>The proxies and access services that work for this exporter.</summary>
+    /// <summary>The proxies and access services that work for this exporter, and the inferred impact if it has
+    /// none.</summary>
     public HashSet<PageKey> Working { get; } =
     [
         .. analysis
@@ -43,16 +43,12 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
                 condition.Kind == ConditionKind.ProxiesDown
                 && condition is { State: ConditionState.No, Subject.Idc.Length: > 0 }
             )
-            .Select(condition => PageKey.ForProxies(condition.Subject.Idc)),
-        .. from access in analysis.Snapshot.CanaryTries.GroupBy(tries => tries.Access)
-        where access.All(tries => tries is { Put: { IsInDoubt: false, Last: not null }, Get.IsInDoubt: false })
+            .SelectMany(condition => (PageKey[])[PageKey.ForProxies(condition.Subject.Idc), PageKey.AllProxies]),
+        .. from subject in analysis.Clients.RespondingAccess.Concat(
+            IsWarm(analysis) && analysis.Clients.SeemToWork ? [PageKey.Inferred] : []
+        )
         from kind in (PageKind[])[PageKind.AllClientsFail, PageKind.SomeClientsFail]
-        select new PageKey(kind, access.Key),
-        .. from access in analysis.Snapshot.Access.All
-        where
-            access is { IsCanary: false, ReadFailure: null, Intervals.IsEmpty: false, FailingSince: null }
-            && access.Intervals[^1].Traffic.Writes.FailedShare is not >= ClientRequests.NearlyAll
-        select new PageKey(PageKind.SomeClientsFail, access.Name),
+        select new PageKey(kind, subject),
     ];
 
     /// <summary>Whether clients are known to write without an obstacle.</summary>
@@ -70,7 +66,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
         && kind switch
         {
             PageKind.QuorumDown or PageKind.MonitoringBlind => true,
-            _ when analysis.Snapshot.At - analysis.Snapshot.BeganAt < WarmUp => false,
+            _ when !IsWarm(analysis) => false,
             PageKind.DataAtRisk => AreKnown(ConditionKind.VolumeAtRisk),
             PageKind.DiskHung or PageKind.DiskBroken => true,
             PageKind.RepairBlocked => !analysis.Holds(ConditionKind.DiskRepairing)
@@ -80,7 +76,9 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
                     ConditionKind.SchedulerLeaderDown
                 ),
             PageKind.SomeClientsFail => AreKnown([ConditionKind.ProxiesDown, .. OfClients])
-                && _blocked.TrueForAll(Working.Contains),
+                && _blocked.TrueForAll(Working.Contains)
+                && analysis.Clients.IsSuccessSeen,
+            PageKind.AllClientsFail => AreKnown(OfClients) && analysis.Clients.IsSuccessSeen,
             _ => AreKnown(OfClients),
         };
 
@@ -97,6 +95,9 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
                 && AreKnown(ConditionKind.BlobnodeDown, ConditionKind.DisksSilent),
             _ => !analysis.IsLeaderless,
         };
+
+    private static bool IsWarm(ConditionAnalysis analysis) =>
+        analysis.CanDecide && analysis.Snapshot.At - analysis.Snapshot.BeganAt >= WarmUp;
 
     private bool AreKnown(params ConditionKind[] kinds) => !_unknown.Overlaps(kinds);
 }

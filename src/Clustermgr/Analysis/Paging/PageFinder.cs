@@ -9,11 +9,6 @@ namespace Clustermgr.Analysis.Paging;
 /// <summary>Decides which page each paging condition belongs to: a symptom takes the page of its cause.</summary>
 internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Incident> incidents, PageList before)
 {
-    /// <summary>The diagnosis of an outage changes briefly while its processes fail or return one by one.</summary>
-    private static readonly TimeSpan SecondCauseAfter = TimeSpan.FromMinutes(1);
-
-    private static readonly TimeSpan ClientsRecoverWithin = TimeSpan.FromMinutes(2);
-
     /// <summary>Conditions that page by themselves, and the page that they take if no cause has one.</summary>
     private static readonly (ConditionKind Condition, PageTrigger Trigger, PageKind Page, bool IsOutage)[] Symptoms =
     [
@@ -30,15 +25,18 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     ];
 
     private readonly StoragePages _storage = new(analysis, incidents, before);
+    private readonly ClientPages _clients = new(analysis, incidents, before);
 
     public IEnumerable<PageCandidate> Find() =>
-        FindClientFailures()
+        FindCausesOfClients()
             .Concat(FindSymptoms())
+            .Concat(FindFaultyAccess())
             .Concat(FindSecondCauses())
             .Concat(FindLeaderGaps())
             .Concat(FindIsolatedSidecar())
             .Concat(_storage.Find())
-            .Select(WaitForOtherSidecars);
+            .Select(WaitForOtherSidecars)
+            .Concat(_clients.Find());
 
     private IEnumerable<PageCandidate> FindSymptoms()
     {
@@ -48,16 +46,15 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             {
                 var incident = incidents.FirstOrDefault(incident => incident.Explains(condition));
                 var own = condition.Subject.Idc is { Length: > 0 } idc
-                    ? PageKey.ForProxies(idc)
+                    ? GetProxyKey(idc)
                     : new(
                         page,
                         page == PageKind.QuorumDown ? ""
                             : condition.Subject.Member is { Length: > 0 } member ? member
                             : kind.Name
                     );
-                var symptom = new PageCandidate(own, trigger, condition, incident);
-                var causes = Attribute(symptom).DefaultIfEmpty(symptom).ToList();
-                foreach (var candidate in causes)
+                var symptom = PageCandidate.From(own, trigger, condition, incident);
+                foreach (var candidate in Attribute(symptom).DefaultIfEmpty(symptom))
                 {
                     yield return isOutage ? AsOutage(candidate) : candidate;
                 }
@@ -65,101 +62,52 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
                 // A later, larger fault explains the condition too, but does not end its page.
                 if (before.IsOpen(own))
                 {
-                    yield return (isOutage ? AsOutage(symptom) : symptom) with
-                    {
-                        MinDelay = PageCandidate.Never,
-                    };
+                    yield return (isOutage ? AsOutage(symptom) : symptom).Waiting(PageCandidate.Never);
                 }
             }
         }
     }
 
-    private IEnumerable<PageCandidate> FindClientFailures()
+    /// <summary>A cause that fails clients pages under its own name.</summary>
+    private IEnumerable<PageCandidate> FindCausesOfClients() =>
+        from sign in _clients.Signs
+        from cause in Attribute(sign with { MinHeld = default })
+        select AsOutage(cause).Waiting(before.IsOutageOpen ? ClientPages.SettleTime : default);
+
+    /// <summary>One access service pages even if its share of all requests is small, or unknown.</summary>
+    private IEnumerable<PageCandidate> FindFaultyAccess()
     {
-        var measured = analysis
-            .FindHolding(ConditionKind.CanaryCannotWrite)
-            .Concat(analysis.FindHolding(ConditionKind.ClientsCannotRead))
-            .FirstOrDefault();
-        var inferred = analysis
-            .FindHolding(ConditionKind.ClientsCannotWrite)
-            .Concat(analysis.FindHolding(ConditionKind.ClientTurnedAway));
+        var requests = analysis.Clients.Requests;
+        var incident = incidents.FirstOrDefault(found => found.CanExplain(ConditionKind.AccessUnresponsive));
+        return
+        [
+            .. from access in requests.IsAnyDead ? requests.Dead : []
+            select Create(GetDeadKey(access), access, PageTrigger.AccessDown, ConditionKind.AccessUnresponsive),
+            .. from access in analysis.Clients.StrandedAccess
+            where requests.GetVerdicts(access).Writes.IsCurrent
+            select Create(
+                GetStrandedKey(access.Name),
+                access.Name,
+                PageTrigger.RequestsFail,
+                ConditionKind.WriteRequestsFail
+            ),
+        ];
 
-        // A partitioned member accepts clients between two refreshes.
-        var paused = analysis
-            .NoLongerKnown.Select(past => past.Condition)
-            .Where(past => past.Kind == ConditionKind.ClientsCannotWrite && !analysis.Raft.Partitioned.IsEmpty);
-        if ((measured ?? inferred.Concat(paused).FirstOrDefault()) is not { } condition)
-        {
-            return [];
-        }
-        var areAll = analysis.Clients.Writes?.Answer == ClientCan.No || analysis.Clients.Reads?.Answer == ClientCan.No;
-        var incident =
-            incidents.FirstOrDefault(incident => incident.IsFelt)
-            ?? incidents.FirstOrDefault(incident => incident.IsUrgent && incident.Explains(condition));
-        var failure = new PageCandidate(
-            new(areAll ? PageKind.AllClientsFail : PageKind.SomeClientsFail, "clients"),
-            measured is not null ? PageTrigger.CanaryFails
-                : analysis.Raft.Partitioned.IsEmpty ? PageTrigger.ClientsCannotWrite
-                : PageTrigger.MemberIsolated,
-            condition,
-            incident
-        )
-        {
-            Felt = areAll ? Impact.AllClients : Impact.SomeClients,
-            MinDelay = before.IsOutageOpen ? SecondCauseAfter : default,
-        };
-        return Attribute(failure).ToList() is [_, ..] causes
-            ? causes.SelectMany(cause => Escalate(cause, failure.Key.Kind))
-            : FindUnexplained(failure);
+        PageCandidate Create(PageKey key, string access, PageTrigger trigger, ConditionKind needs) =>
+            new(key, trigger, incident?.Narrow(new(Host: access)) ?? incident, needs) { Scope = OutageScope.Local };
     }
-
-    /// <summary>Adds a page about clients if they are worse off than when the cause's page was sent.</summary>
-    private IEnumerable<PageCandidate> Escalate(PageCandidate cause, PageKind kind) =>
-        before.Open.Any(page =>
-            page.Key == cause.Key
-            && page.Key.Kind != kind
-            && cause.Felt < page.Felt
-            && analysis.Snapshot.At - page.Since >= Pager.ResponseTime
-        )
-            ?
-            [
-                cause with
-                {
-                    Scope = before.Open.First(page => page.Key == cause.Key).Scope,
-                },
-                AsOutage(cause with { Key = cause.Key with { Kind = kind } }),
-            ]
-            : [AsOutage(cause)];
-
-    /// <summary>The subject is the access service, so that an exporter whose canary works can overrule.</summary>
-    private IEnumerable<PageCandidate> FindUnexplained(PageCandidate failure) =>
-        from subject in analysis
-            .Snapshot.CanaryTries.Where(tries => tries.Put.IsFailing is true || tries.Get.IsFailing is true)
-            .Select(tries => tries.Access)
-            .Distinct()
-            .DefaultIfEmpty(failure.Key.Subject)
-        let open = before.Open.FirstOrDefault(page => page.Key.Subject == subject)
-        select failure with
-        {
-            Key = open?.Key ?? failure.Key with { Subject = subject },
-            Scope = open?.Scope ?? OutageScope.Cluster,
-            IsAftermath = before.IsOutageOpen && open is null,
-            MinDelay =
-                !before.IsOutageOpen ? default
-                : failure.Incident is { IsRecovery: true } ? Thresholds.StatisticsRefreshDelay
-                : ClientsRecoverWithin,
-        };
 
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
     /// could. One blobnode cannot, unless its IDC has no spare.</summary>
     private IEnumerable<PageCandidate> FindSecondCauses() =>
         from incident in before.IsOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
-        let condition = ConditionKind.ClientsCannotWrite.No
-        where !incident.IsFelt && incident.Explains(condition)
+        where !incident.FailsClients && incident.CanExplain(ConditionKind.ClientsCannotWrite)
         where
-            incident.Page is PageKind.MemberFault or PageKind.SomeClientsFail or PageKind.OutOfSpace
+            incident.Page is PageKind.MemberFault or PageKind.OutOfSpace
             || (incident.Page == PageKind.HostsDown && _storage.MayHostsFailClients)
-        from candidate in Attribute(new(new(incident.Page!.Value), PageTrigger.ClientsCannotWrite, condition, incident))
+        from candidate in Attribute(
+            new(new(incident.Page!.Value), PageTrigger.ClientsCannotWrite, incident, ConditionKind.ClientsCannotWrite)
+        )
         select AsOutage(candidate);
 
     private IEnumerable<PageCandidate> FindLeaderGaps()
@@ -171,29 +119,19 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             && !incidents.Any(incident => incident.Page == PageKind.MonitoringBlind)
         )
         {
-            yield return new(
-                key,
-                PageTrigger.LeaderFlapping,
-                ConditionKind.NoLeader.Yes(
-                    "The cluster keeps losing its leader.",
-                    "Check the load, the disks and the logs of the members."
-                ),
-                null
+            yield return new PageCandidate(key, PageTrigger.LeaderFlapping, null, ConditionKind.NoLeader).Saying(
+                "The cluster keeps losing its leader.",
+                "Check the load, the disks and the logs of the members."
             );
         }
 
         // A sidecar that knows no other member must assume the worst. Sidecars that see a quorum overrule it.
         if (analysis.Snapshot is { AreAllMembersDown: true, Settings.Sidecar: true })
         {
-            yield return new(
-                key,
-                PageTrigger.ClusterBlind,
-                ConditionKind.ClusterBlind.Yes("No sidecar sees a quorum.", "Start the members that are down."),
-                null
-            )
+            yield return new PageCandidate(key, PageTrigger.ClusterBlind, null, ConditionKind.ClusterBlind)
             {
                 Scope = OutageScope.Cluster,
-            };
+            }.Saying("No sidecar sees a quorum.", "Start the members that are down.");
         }
     }
 
@@ -208,17 +146,16 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         select new PageCandidate(
             new(PageKind.MemberFault, member.Name),
             PageTrigger.MemberIsolated,
-            ConditionKind.ClientsCannotWrite.Yes(
-                $"{member.Name} reaches no majority, and rejects clients.",
-                "If the other members have a leader, stop it until connectivity is restored.",
-                "Otherwise restore the quorum first."
-            ),
-            null
+            null,
+            ConditionKind.ClientsCannotWrite
         )
         {
             Scope = OutageScope.Local,
-            Felt = Impact.SomeClients,
-        };
+        }.Saying(
+            $"{member.Name} reaches no majority, and rejects clients.",
+            "If the other members have a leader, stop it until connectivity is restored.",
+            "Otherwise restore the quorum first."
+        );
 
     /// <summary>Moves a symptom to the pages of its cause; empty if the cause has none.</summary>
     private IEnumerable<PageCandidate> Attribute(PageCandidate symptom) =>
@@ -226,14 +163,14 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         {
             { Page: PageKind.HostsDown } => _storage.SplitByHost(symptom),
             { Page: PageKind.DiskHung } => _storage.SplitByHungDisk(symptom),
-            { Page: { } kind } incident => GetKeys(kind, incident)
-                .Select(key =>
-                    symptom with
-                    {
-                        Key = key,
-                        Incident = incident.Narrow(new(Host: key.Subject)) ?? incident,
-                    }
+            { Page: PageKind.SomeClientsFail, Subjects.IsEmpty: true } =>
+            [
+                .. analysis.Clients.Requests.Dead.Select(access => Narrow(symptom, GetDeadKey(access), access)),
+                .. analysis.Clients.StrandedAccess.Select(access =>
+                    Narrow(symptom, GetStrandedKey(access.Name), access.Name)
                 ),
+            ],
+            { Page: { } kind } incident => GetKeys(kind, incident).Select(key => Narrow(symptom, key, key.Subject)),
             _ => [],
         };
 
@@ -241,12 +178,25 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         kind switch
         {
             PageKind.QuorumDown or PageKind.MonitoringBlind => [new(kind)],
-            PageKind.SomeClientsFail when incident.Subjects.IsEmpty => analysis
-                .Clients.DeadAccess.Concat(analysis.Clients.StrandedAccess)
-                .Select(access => new PageKey(kind, access)),
-            PageKind.SomeClientsFail => incident.Subjects.Select(PageKey.ForProxies),
+            PageKind.SomeClientsFail => incident.Subjects.Select(GetProxyKey),
             _ => incident.Subjects.DefaultIfEmpty(incident.Cause).Select(subject => new PageKey(kind, subject)),
         };
+
+    private static PageCandidate Narrow(PageCandidate symptom, PageKey key, string host) =>
+        symptom with
+        {
+            Key = key,
+            Incident = symptom.Incident!.Narrow(new(Host: host)) ?? symptom.Incident,
+        };
+
+    private PageKey GetProxyKey(string idc) =>
+        analysis.Services.AreAllProxiesDown ? PageKey.AllProxies : PageKey.ForProxies(idc);
+
+    private PageKey GetDeadKey(string access) =>
+        new(analysis.Clients.Requests.AreAllDead ? PageKind.AllClientsFail : PageKind.SomeClientsFail, access);
+
+    /// <summary>Differs from the key of a dead service, which any exporter that reaches the service overrules.</summary>
+    private static PageKey GetStrandedKey(string access) => new(PageKind.SomeClientsFail, $"requests through {access}");
 
     private static PageCandidate AsOutage(PageCandidate candidate) =>
         candidate with
@@ -265,9 +215,6 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     private PageCandidate WaitForOtherSidecars(PageCandidate candidate) =>
         candidate.Key.Kind == PageKind.QuorumDown
         && analysis.Snapshot is { MayBePartitioned: true, Settings.Beside: not null }
-            ? candidate with
-            {
-                MinDelay = analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader),
-            }
+            ? candidate.Waiting(analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader))
             : candidate;
 }

@@ -7,5 +7,15 @@ namespace Clustermgr.Analysis.Paging;
 /// <param name="Host">The URL of the blobnode, if the page is about only one.</param>
 public sealed record PageKey(PageKind Kind, string Subject = "", string Host = "", string Disk = "")
 {
+    /// <summary>The subjects of the pages that follow from the impact alone. An exporter that sees clients work
+    /// overrules an inferred failure, but never a measured one.</summary>
+    internal const string Measured = "requests",
+        Inferred = "clients";
+
+    internal static readonly PageKey AllProxies = new(PageKind.AllClientsFail, "all proxies");
+
+    internal bool IsAboutImpact =>
+        Kind is PageKind.SomeClientsFail or PageKind.AllClientsFail && Subject is Measured or Inferred;
+
     internal static PageKey ForProxies(string idc) => new(PageKind.SomeClientsFail, $"proxies of {idc}");
 }

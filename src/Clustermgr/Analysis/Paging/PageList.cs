@@ -16,5 +16,7 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
 
     internal bool IsOutageOpen => Open.Any(page => page.Scope is not null);
 
+    internal bool IsImpactOpen => Open.Any(page => page.Key.IsAboutImpact);
+
     internal bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
 }

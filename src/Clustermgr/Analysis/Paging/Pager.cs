@@ -7,8 +7,8 @@ namespace Clustermgr.Analysis.Paging;
 /// <summary>Opens a page when its fault has lasted, and resolves it when the fault has stayed away.</summary>
 internal sealed class Pager(ConditionAnalysis analysis, PageList before)
 {
-    /// <summary>An impact that appears this soon after a page is part of it: somebody is still looking.</summary>
-    public static readonly TimeSpan ResponseTime = TimeSpan.FromMinutes(10);
+    /// <summary>The page of an outage's cause postpones the page about its impact by this time at most.</summary>
+    public static readonly TimeSpan Postponement = TimeSpan.FromMinutes(10);
 
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
@@ -27,18 +27,25 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
         var candidates = analysis.Holding.IsEmpty ? [] : Limit(new PageFinder(analysis, incidents, before).Find());
         var timers = Advance(candidates);
         var present = candidates.ToLookup(candidate => candidate.Key);
-        var areClientsRecovering = candidates.Exists(candidate => candidate.IsAftermath);
+
+        // While clients fail, the last page of an outage stays open until another one has opened.
+        var standsIn =
+            candidates.Exists(candidate => candidate.Key.IsAboutImpact)
+            && !before.Open.Any(page => page.Scope is not null && present.Contains(page.Key));
         List<Page> pages =
         [
             .. before.Open.Select(page =>
-                present.Contains(page.Key)
-                    ? Update(page, present[page.Key], areClientsRecovering)
-                    : Release(page, areClientsRecovering)
+                present.Contains(page.Key) ? Update(page, present[page.Key]) : Release(page, standsIn)
             ),
-            .. from same in present
-            where !before.IsOpen(same.Key) && same.Any(IsDue)
-            select Update(Open(same.Key), [.. same.OrderByDescending(IsDue)], areClientsRecovering),
         ];
+        foreach (var same in present.Where(same => !before.IsOpen(same.Key)).OrderBy(same => same.Key.IsAboutImpact))
+        {
+            // The causes are added first, so that they can still postpone the page about the impact.
+            if (same.Any(IsDue))
+            {
+                pages.Add(Update(Open(same.Key), [.. same.OrderByDescending(IsDue)]));
+            }
+        }
 
         // Pages of one kind resolve together. Otherwise the first to go would notify about the others again.
         var over = pages
@@ -71,27 +78,20 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
 
         bool IsDue(PageCandidate candidate) =>
             timers.Any(timer =>
-                (timer.Key, timer.Trigger) == (candidate.Key, candidate.Trigger) && timer.Held >= GetDelay(candidate)
+                (timer.Key, timer.Trigger) == (candidate.Key, candidate.Trigger)
+                && Max(timer.Held, candidate.MinHeld) >= GetDelay(candidate, pages.Exists(Postpones))
             );
     }
 
-    /// <summary>How long a fault may pause without starting its delay again.</summary>
-    private static TimeSpan GetTolerance(PageTrigger trigger) =>
-        TimeSpan.FromSeconds(
-            trigger switch
-            {
-                PageTrigger.ClusterBlind
-                or PageTrigger.QuorumLost
-                or PageTrigger.NoLeader
-                or PageTrigger.MemberHangs
-                or PageTrigger.LeaderDisagreement => 0,
-                PageTrigger.LeaderFlapping => 150,
-                _ => 60,
-            }
-        );
+    private bool Postpones(Page page) =>
+        page.Scope is not null && !page.Key.IsAboutImpact && _now - page.Since < Postponement;
 
-    private TimeSpan GetDelay(PageCandidate candidate) =>
-        Max(candidate.MinDelay, _settings.GetDelay(candidate.Trigger));
+    private TimeSpan GetDelay(PageCandidate candidate, bool isPostponed) =>
+        Max(
+            candidate.MinDelay,
+            _settings.GetDelay(candidate.Trigger)
+                + (isPostponed && candidate.Key.IsAboutImpact ? Postponement : default)
+        );
 
     private static TimeSpan Max(TimeSpan first, TimeSpan second) => first > second ? first : second;
 
@@ -106,7 +106,12 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
                 .Take(MaxSubjects)
                 .ToHashSet()
             from candidate in kind
-            select named.Contains(candidate.Key) ? candidate : candidate with { Key = others },
+            select named.Contains(candidate.Key) || candidate.Key.IsAboutImpact
+                ? candidate
+                : candidate with
+                {
+                    Key = others,
+                },
         ];
 
     /// <summary>Counts the time since the previous list. A timer rests while its fault cannot be seen.</summary>
@@ -118,20 +123,25 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
         [
             .. from same in present
             // Until an outage has paged, the time that clients have failed counts, whatever it was blamed on.
-            let isShared = same.Key.Trigger == PageTrigger.ClientsCannotWrite && !before.IsOutageOpen
+            let isShared = same.Key.Trigger is PageTrigger.ClientsCannotWrite or PageTrigger.RequestsFail
+                && !(same.Key.Key.IsAboutImpact ? before.IsImpactOpen : before.IsOutageOpen)
             let held = before
                 .Timers.Where(timer => timer.Trigger == same.Key.Trigger && (isShared || timer.Key == same.Key.Key))
                 .Max(timer => (TimeSpan?)timer.Held)
             select new PageTimer(
                 same.Key.Key,
                 same.Key.Trigger,
-                (held < same.Min(GetDelay) && !before.IsOpen(same.Key.Key) ? held + elapsed : held) ?? default,
+                (
+                    held < same.Min(candidate => GetDelay(candidate, isPostponed: true)) && !before.IsOpen(same.Key.Key)
+                        ? held + elapsed
+                        : held
+                ) ?? default,
                 default
             ),
             .. from timer in before.Timers
             where !present.Contains((timer.Key, timer.Trigger))
             let away = timer.Away + (_evidence.CanSee(timer.Key.Kind) ? elapsed : default)
-            where away <= GetTolerance(timer.Trigger)
+            where away <= PagingSettings.GetTolerance(timer.Trigger)
             select timer with
             {
                 Away = away,
@@ -143,57 +153,36 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
     private Page Open(PageKey key)
     {
         var away = _now - before.Resolved.LastOrDefault(page => page.Key == key)?.ClearSince;
-        return new(
-            key,
-            _now,
-            Max(_settings.HoldDown, away <= FlapWindow ? away.Value * 1.25 : default),
-            "",
-            "",
-            [],
-            Impact.None
-        );
+        return new(key, _now, Max(_settings.HoldDown, away <= FlapWindow ? away.Value * 1.25 : default), "", "", []);
     }
 
-    private Page Update(Page page, IEnumerable<PageCandidate> candidates, bool areClientsRecovering)
+    private Page Update(Page page, IEnumerable<PageCandidate> candidates)
     {
-        var (_, _, condition, found) = candidates.First();
-        var incident = found?.Fault is null ? null : found;
+        var first = candidates.First();
+        var incident = first.Incident?.Fault is null ? null : first.Incident;
         return page with
         {
-            Title = incident?.Title ?? Incident.Shorten(condition.Title),
-            Advice = incident?.Advise(condition.Sentences) ?? Incident.Join(condition.Sentences.Skip(1)),
-            Cause = found?.Cause,
+            Title =
+                incident?.Title
+                ?? Incident.Shorten($"{first.Sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject}".TrimEnd('.')),
+            Advice = incident?.Advise(first.Sentences) ?? Incident.Join(first.Sentences.Skip(1)),
+            Cause = first.Incident?.Cause,
             Remediation = incident?.Remediation ?? [],
-            Conditions =
-            [
-                .. candidates
-                    .Select(candidate => candidate.Condition.Kind.Name)
-                    .Union(
-                        candidates.Any(candidate => candidate.Felt < Impact.None)
-                            ? [ConditionKind.ClientsCannotWrite.Name]
-                            : []
-                    ),
-            ],
-            Felt =
-                _now - page.Since < ResponseTime
-                    ? candidates.Select(candidate => candidate.Felt).Append(page.Felt).Min()
-                    : page.Felt,
-            Scope =
-                candidates.Min(candidate => candidate.Scope)
-                ?? (areClientsRecovering || !_evidence.AreWritesClear ? page.Scope : null),
+            Conditions = [.. candidates.SelectMany(candidate => candidate.Needs).Select(kind => kind.Name).Distinct()],
+            Scope = candidates.Min(candidate => candidate.Scope) ?? (_evidence.AreWritesClear ? null : page.Scope),
             IsUnknown = false,
             ClearSince = null,
         };
     }
 
     /// <summary>Updates a page whose fault is not found any more.</summary>
-    private Page Release(Page page, bool areClientsRecovering)
+    private Page Release(Page page, bool standsIn)
     {
         if (!_evidence.CanSee(page))
         {
             return page with { IsUnknown = true, ClearSince = null };
         }
-        var isWaiting = areClientsRecovering && page.Scope is not null;
+        var isWaiting = standsIn && page.Scope is not null;
         var isInRepair = analysis
             .Snapshot.Disks.ByHost[page.Key.Host]
             .Any(disk => disk.IsUnderWay && $"{disk.Disk.Id}" == page.Key.Disk);

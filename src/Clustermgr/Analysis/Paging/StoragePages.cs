@@ -46,7 +46,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 
     public IEnumerable<PageCandidate> SplitByHost(PageCandidate candidate)
     {
-        var (incident, idc) = (candidate.Incident!, candidate.Condition.Subject.Idc);
+        var (incident, idc) = (candidate.Incident!, candidate.Subject.Idc);
         var failed = incident.Hosts.Where(host => idc.Length == 0 || host.Idc == idc).ToList();
         var urls = failed.Select(host => host.Url).ToHashSet();
         var working = analysis
@@ -98,11 +98,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         select candidate with
         {
             Key = same.Key,
-            Condition = candidate.Condition with
-            {
-                Sentences =
-                    same.Count() > 1 ? [Message.Verbatim($"{same.Count()} disks of this host are affected.")] : [],
-            },
+            Sentences = same.Count() > 1 ? [Message.Verbatim($"{same.Count()} disks of this host are affected.")] : [],
             Incident = IncidentFinder.FindOfDisk(analysis, candidate.Incident, kind, same.First()),
         };
 
@@ -111,8 +107,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         var failure = new PageCandidate(
             new(PageKind.DiskBroken),
             PageTrigger.DiskBroken,
-            ConditionKind.DiskRepairing.No,
-            incidents.FirstOrDefault(incident => incident.Explains(ConditionKind.DiskBroken.No))
+            incidents.FirstOrDefault(incident => incident.CanExplain(ConditionKind.DiskBroken))
         );
         var failed = DiskHealthConditions.FindUnprovenFailures(analysis.Storage);
 
@@ -128,7 +123,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         return
         [
             .. SplitByDisk(failure, [.. failed.Except(old).Select(record => record.Disk)]),
-            .. SplitByDisk(failure with { MinDelay = PageCandidate.Never }, [.. old.Select(record => record.Disk)]),
+            .. SplitByDisk(failure.Waiting(PageCandidate.Never), [.. old.Select(record => record.Disk)]),
             .. from disk in Snapshot.BrokenShardnodeDisks
             select Unlisted(
                 new(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),
@@ -140,24 +135,14 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                     ? Snapshot.LinearizableReadUp is true
                         && !Snapshot.Disks.All.Any(record => record.Disk.Idc == row.Idc)
                     : Snapshot.BrokenShardnodeDisks.IsEmpty
-            select Unlisted(
-                new(PageKind.DiskBroken, $"{row.Type} disks"),
-                $"{Pluralizer.Count(row.Disks, $"{row.Type} disk", "is")} broken in {row.Idc}."
-            ) with
-            {
-                MinDelay = listedWithin,
-            },
+            let title = $"{Pluralizer.Count(row.Disks, $"{row.Type} disk", "is")} broken in {row.Idc}."
+            select Unlisted(new(PageKind.DiskBroken, $"{row.Type} disks"), title).Waiting(listedWithin),
         ];
 
         PageCandidate Unlisted(PageKey key, string title) =>
-            new(
-                key,
-                PageTrigger.DiskBroken,
-                ConditionKind.DiskRepairing.Yes(
-                    title,
-                    "Check that the repair begins, and do not pull a disk before it has ended."
-                ),
-                null
+            new PageCandidate(key, PageTrigger.DiskBroken, null).Saying(
+                title,
+                "Check that the repair begins, and do not pull a disk before it has ended."
             );
     }
 
@@ -180,7 +165,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
             .ToList();
         var areSeveralIdcs =
             expired
-                .Select(found => found.Condition.Subject)
+                .Select(found => found.Subject)
                 .Where(subject => subject.Task == ServiceRecord.Blobnode)
                 .Select(subject => subject.Idc)
                 .Union(broken)
@@ -188,11 +173,9 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         return
         [
             .. from found in expired
-            let subject = found.Condition.Subject
-            where
-                subject.Task == ServiceRecord.Blobnode
-                    ? isRisky && (areSeveralIdcs || IsSurge(subject))
-                    : IsSurge(subject)
+            let subject = found.Subject
+            let isSurge = DiskFacts.AreManyExpired(analysis.Storage, subject.Task, subject.Idc)
+            where subject.Task == ServiceRecord.Blobnode ? isRisky && (areSeveralIdcs || isSurge) : isSurge
             where found.Incident?.Page is null or PageKind.HostsDown
             from candidate in found.Incident?.Page is null ? [found] : SplitByHost(found)
             select candidate with
@@ -208,16 +191,6 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 )
                 : [],
         ];
-
-        bool IsSurge(Subject subject) =>
-            DiskFacts
-                .Idcs(analysis.Storage.Statistics)
-                .Any(row =>
-                    (row.Type, row.Idc.Idc) == (subject.Task, subject.Idc)
-                    && 100.0 * analysis.Storage.CountExpired(row.Type, row.Idc)
-                        >= (double)Snapshot.Settings.Paging.ExpiredPercent
-                            * (row.Idc.Total - (row.Idc.Repaired ?? 0) - (row.Idc.Dropped ?? 0))
-                );
     }
 
     private IEnumerable<PageCandidate> FindBlockedRepairs()
@@ -232,33 +205,22 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
             );
         return
         [
-            .. Find(
-                ConditionKind.RepairOffWithBrokenDisks,
-                PageTrigger.RepairOffWithBrokenDisks,
-                PageKind.RepairBlocked,
-                subject => subject.Task
-            ),
-            .. Find(
-                ConditionKind.RepairHasNoTarget,
-                PageTrigger.RepairHasNoTarget,
-                PageKind.RepairBlocked,
-                subject => subject.Idc
-            ),
-            .. Find(
-                    ConditionKind.RepairLacksHost,
-                    PageTrigger.RepairHasNoTarget,
-                    PageKind.RepairBlocked,
-                    subject => subject.Idc
-                )
-                .Where(_ => !isMoving),
-            .. Find(
+            .. Block(ConditionKind.RepairOffWithBrokenDisks, PageTrigger.RepairOffWithBrokenDisks, off => off.Task),
+            .. Block(ConditionKind.RepairHasNoTarget, PageTrigger.RepairHasNoTarget, subject => subject.Idc),
+            .. isMoving
+                ? []
+                : Block(ConditionKind.RepairLacksHost, PageTrigger.RepairHasNoTarget, subject => subject.Idc),
+            .. isWaiting
+                ? Block(
                     ConditionKind.SchedulerLeaderDown,
                     PageTrigger.SchedulerLeaderDown,
-                    PageKind.RepairBlocked,
                     _ => ServiceRecord.Scheduler
                 )
-                .Where(_ => isWaiting),
+                : [],
         ];
+
+        IEnumerable<PageCandidate> Block(ConditionKind kind, PageTrigger trigger, Func<Subject, string> name) =>
+            Find(kind, trigger, PageKind.RepairBlocked, name);
     }
 
     private IEnumerable<PageCandidate> Find(
@@ -269,10 +231,12 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
     ) =>
         analysis
             .FindHolding(kind)
-            .Select(condition => new PageCandidate(
-                new(page, name(condition.Subject)),
-                trigger,
-                condition,
-                incidents.FirstOrDefault(incident => incident.Explains(condition))
-            ));
+            .Select(condition =>
+                PageCandidate.From(
+                    new(page, name(condition.Subject)),
+                    trigger,
+                    condition,
+                    incidents.FirstOrDefault(incident => incident.Explains(condition))
+                )
+            );
 }

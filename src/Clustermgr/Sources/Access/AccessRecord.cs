@@ -2,26 +2,24 @@ using Clustermgr.Sources.Hosts;
 
 namespace Clustermgr.Sources.Access;
 
+/// <summary>The clusters that an access service serves, and the URLs of the proxies that it uses. Both are empty if it
+/// does not say.</summary>
+public sealed record AccessListing(IReadOnlyList<ulong> Clusters, IReadOnlyList<string> Proxies);
+
 /// <summary>The probes and the recent requests of one access service.</summary>
 /// <param name="IsCanary">True for an address that only the canary lists. The canary probes it.</param>
 public sealed record AccessRecord(Uri Url, bool IsCanary)
 {
-    private const int MinRequests = 50;
-
-    /// <summary>The window grows from the minimum until it has <see cref="MinRequests"/>.</summary>
-    private static readonly TimeSpan MinWindow = TimeSpan.FromSeconds(35),
-        MaxWindow = TimeSpan.FromMinutes(5);
-
     /// <summary>The start time that one process reports moves a little when its clock is adjusted.</summary>
     private const double StartJitterSeconds = 2;
 
-    public string Name => Url.Authority;
+    private const double MaxClockSkewSeconds = 60;
 
+    public string Name => Url.Authority;
     public ProbeHistory Probes { get; init; } = ProbeHistory.None;
 
-    /// <summary>The ids of the clusters that it serves; null until it was asked, and empty if it does not
-    /// say.</summary>
-    public IReadOnlyList<ulong>? Clusters { get; init; }
+    /// <summary>Null until the service was asked.</summary>
+    public AccessListing? Listing { get; init; }
 
     /// <summary>Why /metrics could not be read the last time; null if it could.</summary>
     public string? ReadFailure { get; init; }
@@ -29,85 +27,72 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>When an older process last answered at this address, as behind a load balancer.</summary>
     public DateTimeOffset? SwitchedAt { get; private init; }
 
-    /// <summary>The requests between consecutive samples of the window, oldest first.</summary>
-    public ImmutableArray<(TimeSpan Length, Traffic Traffic)> Intervals { get; private init; } = [];
+    /// <summary>The requests at this address, across restarts of its process.</summary>
+    public TrafficWindow Window { get; private init; } = TrafficWindow.None;
 
-    public Traffic Recent { get; private init; }
-
-    /// <summary>Since when requests have kept failing; null while they do not.</summary>
-    public DateTimeOffset? FailingSince { get; private init; }
+    /// <summary>Null until a success was counted, or one process was read twice.</summary>
+    public bool? CountsSuccesses { get; private init; }
 
     public DateTimeOffset ReadAt { get; private init; }
-
     public AccessCounters? Counters { get; private init; }
 
-    /// <param name="failingShare">The share of failures from which the service counts as failing.</param>
-    /// <param name="mayReadsFail">Whether a fault is known that makes blobs unreadable.</param>
-    public AccessRecord Add(AccessCounters counters, double failingShare, bool mayReadsFail, DateTimeOffset at)
+    /// <param name="wall">The wall-clock time of <paramref name="at"/>.</param>
+    public AccessRecord Add(AccessCounters counters, DateTimeOffset at, DateTimeOffset wall)
     {
-        var before = Counters ?? counters;
+        var next = this with
+        {
+            Counters = counters,
+            ReadAt = at,
+            ReadFailure = null,
+            CountsSuccesses = counters.HasSuccesses ? true : CountsSuccesses,
+        };
+        if (Counters is not { } before)
+        {
+            return next;
+        }
+
+        if (counters.StartedAt - before.StartedAt > StartJitterSeconds)
+        {
+            // A process that started since the last read has counted only new requests.
+            var length = at - ReadAt < TrafficWindow.MaxReach ? at - ReadAt : TrafficWindow.MaxReach;
+            var isNew = wall.ToUnixTimeSeconds() - counters.StartedAt <= length.TotalSeconds + MaxClockSkewSeconds;
+            return isNew ? next.AddSample(length, counters.Writes, counters.Reads, counters.CutShort) : next;
+        }
+
         var (writes, reads, cutShort) = (
             counters.Writes.Since(before.Writes),
             counters.Reads.Since(before.Reads),
             counters.CutShort - before.CutShort
         );
-        var next = this with { Counters = counters, ReadAt = at, ReadFailure = null };
-        var isNewer = counters.StartedAt - before.StartedAt > StartJitterSeconds;
-        var isOlder =
-            !isNewer
-            && (
-                before.StartedAt - counters.StartedAt > StartJitterSeconds
-                || writes.IsNegative
-                || reads.IsNegative
-                || cutShort < 0
-            );
-        if (Counters is null || isNewer || isOlder || at - ReadAt > MaxWindow)
-        {
-            return next with
-            {
-                Intervals = [],
-                Recent = default,
-                FailingSince = null,
-                SwitchedAt = isOlder ? at : SwitchedAt,
-            };
-        }
-
-        var unreadable =
-            mayReadsFail || (writes.FailedShare >= failingShare && cutShort * 2 > reads.Succeeded) ? cutShort : 0;
-        var intervals = Intervals.Add(
-            (
-                at - ReadAt,
-                new(
-                    writes,
-                    new(Math.Max(0, reads.Succeeded - cutShort), reads.Failed + unreadable),
-                    cutShort - unreadable
-                )
-            )
-        );
-        while (
-            GetLength(intervals) > MaxWindow
-            || (
-                GetLength(intervals[1..]) >= MinWindow
-                && intervals[1..].Sum(interval => interval.Traffic.All) >= MinRequests
-            )
+        if (
+            before.StartedAt - counters.StartedAt > StartJitterSeconds
+            || writes.IsNegative
+            || reads.IsNegative
+            || cutShort < 0
         )
         {
-            intervals = intervals[1..];
+            return next with { Window = TrafficWindow.None, SwitchedAt = at };
         }
-        var recent = Traffic.Sum(intervals.Select(interval => interval.Traffic));
 
-        // A burst that is over stays in the window, but is not sustained.
-        var latest = Traffic.Sum(
-            intervals.Select(interval => interval.Traffic).Where(traffic => traffic.All > 0).TakeLast(2)
-        );
-        var fails =
-            (recent.Writes.Fails(failingShare) && latest.Writes.FailedShare is null or > 0)
-            || (recent.Reads.Fails(failingShare) && latest.Reads.FailedShare is null or > 0);
-        return next with { Intervals = intervals, Recent = recent, FailingSince = fails ? FailingSince ?? at : null };
+        next = next with { CountsSuccesses = counters.HasSuccesses };
+        return at - ReadAt > TrafficWindow.MaxReach ? next : next.AddSample(at - ReadAt, writes, reads, cutShort);
     }
 
-    public double GetRate(long requests) => requests / Math.Max(1, GetLength(Intervals).TotalSeconds);
+    /// <summary>Whether the latest writes went through one of these proxies, all after a given time, and
+    /// succeeded.</summary>
+    public bool HasWrittenThrough(IEnumerable<string> proxies, DateTimeOffset since, double failingShare) =>
+        Listing is { Clusters.Count: 1 } listing
+        && listing.Proxies.Intersect(proxies).Any()
+        && Window.Samples.LastOrDefault(sample => sample.Traffic.Writes.All > 0) is var latest
+        && latest.Traffic.Writes.FailedShare < failingShare
+        && latest.At - latest.Length >= since;
 
-    private static TimeSpan GetLength(ImmutableArray<(TimeSpan Length, Traffic Traffic)> intervals) =>
-        TimeSpan.FromTicks(intervals.Sum(interval => interval.Length.Ticks));
+    private AccessRecord AddSample(TimeSpan length, RequestCount writes, RequestCount reads, long cutShort)
+    {
+        var whole = reads with { Succeeded = Math.Max(0, reads.Succeeded - cutShort) };
+        return this with
+        {
+            Window = Window.Add(new(ReadAt, length, new(writes, whole, cutShort)), TrafficWindow.MaxReach),
+        };
+    }
 }

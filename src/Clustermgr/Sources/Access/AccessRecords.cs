@@ -2,14 +2,11 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Sources.Access;
 
-/// <param name="Total">The requests that were counted for this cluster since the exporter started.</param>
-public sealed record AccessRecords(ImmutableArray<AccessRecord> All, Traffic Total = default)
+public sealed record AccessRecords(ImmutableArray<AccessRecord> All)
 {
     public const int MaxServices = 256;
 
     public static readonly AccessRecords None = new([]);
-
-    public bool IsAnyFailing => All.Any(access => access.FailingSince is not null);
 
     public static AccessRecords Create(ClusterConfig cluster) =>
         new([

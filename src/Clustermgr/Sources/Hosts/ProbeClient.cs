@@ -2,6 +2,7 @@ using System.IO.Compression;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Parsing;
+using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Timing;
 
@@ -104,15 +105,14 @@ public sealed class ProbeClient(
         CancellationToken ct
     ) => ReadMetricsAsync(url, (body, stop) => DiskMetricsParser.ParseAsync(body, clusterId, stop), isRetry, ct);
 
-    /// <summary>Lists the clusters of an access service; empty if it does not say, and null if it does not respond. The
-    /// rest of the response can contain secrets.</summary>
-    public async Task<List<ulong>?> ListServedClustersAsync(Uri url, CancellationToken ct)
+    /// <summary>Null if the access service does not respond. The rest of the response can contain secrets.</summary>
+    public async Task<AccessListing?> ReadAccessListingAsync(Uri url, CancellationToken ct)
     {
         var options = new ClientOptions(url, null, timeout, MaxBodyBytes);
-        var format = new ResponseFormat<List<ulong>>("no clusters", body => JsonBody.Read(body, ReadIds))
+        var format = new ResponseFormat<AccessListing>("no clusters", body => JsonBody.Read(body, Read))
         {
-            WhenRefused = [],
-            WhenUnknown = [],
+            WhenRefused = new([], []),
+            WhenUnknown = new([], []),
         };
         return (
             await new ApiCaller(options, time).AskAsync(
@@ -122,13 +122,23 @@ public sealed class ProbeClient(
             )
         ).Value;
 
-        static List<ulong> ReadIds(JsonElement status) =>
-            [
-                .. status
-                    .GetProperty("clusters")
-                    .EnumerateArray()
-                    .Select(served => served.GetProperty("cluster_id").GetUInt64()),
-            ];
+        static AccessListing Read(JsonElement status) =>
+            new(
+                [
+                    .. status
+                        .GetProperty("clusters")
+                        .EnumerateArray()
+                        .Select(served => served.GetProperty("cluster_id").GetUInt64()),
+                ],
+                status.TryGetProperty("services", out var clusters) && clusters.ValueKind == JsonValueKind.Object
+                    ? [.. clusters.EnumerateObject().SelectMany(cluster => ReadProxies(cluster.Value))]
+                    : []
+            );
+
+        static IEnumerable<string> ReadProxies(JsonElement services) =>
+            services.TryGetProperty("PROXY", out var urls) && urls.ValueKind == JsonValueKind.Array
+                ? urls.EnumerateArray().Select(proxy => proxy.GetString() ?? "")
+                : [];
     }
 
     internal async Task<(T? Counters, string? Failure)> ReadMetricsAsync<T>(

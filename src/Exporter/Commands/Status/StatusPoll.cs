@@ -133,6 +133,7 @@ internal sealed class StatusPoll(
             collector.State.Analysis.Memory with
             {
                 Paging = PageList.None,
+                IsOneOffCheck = true,
             }
         );
         string?[] doubts =

@@ -22,7 +22,7 @@ internal static class AccessFamilies
                 {
                     return;
                 }
-                var (writes, reads, cutShort) = analysis.Snapshot.Access.Total;
+                var (writes, reads, cutShort) = analysis.Clients.Requests.Total;
                 lines.Add(writes.Succeeded, "write", "succeeded");
                 lines.Add(writes.Failed, "write", "failed");
                 lines.Add(reads.Succeeded, "read", "succeeded");

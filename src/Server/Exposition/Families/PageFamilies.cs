@@ -51,9 +51,11 @@ internal static class PageFamilies
                         [
                             .. GetLabels(page.Key),
                             page.Scope is { } scope ? LabelNames.ToLabel(scope) : "",
-                            page.Title,
+                            page.IsUnknown ? $"Held: {page.Title}" : page.Title,
                             page.IsUnknown
-                                ? Incident.Shorten($"This cannot be confirmed at the moment. {page.Advice}")
+                                ? Incident.Shorten(
+                                    $"This page is held: neither the fault nor its end can be seen. {page.Advice}"
+                                )
                                 : page.Advice,
                             page
                                 .Remediation.Select(step => CommandText.GetArguments(step, analysis.Services))

@@ -92,15 +92,14 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && analysis.FoundIncidents.IsEmpty))
             {
                 // Failures that are still in the window may be the beginning of an incident.
-                var (total, recent) = (analysis.Snapshot.Access.Total, analysis.Clients.Requests.Recent);
-                _counted = analysis.Snapshot.Access.IsAnyFailing
+                var requests = analysis.Clients.Requests;
+                _counted = requests.Get(AccessState.Failing).Any()
                     ? _counted
                     : new(
-                        Settle(_counted.Writes, total.Writes.Since(recent.Writes)),
-                        Settle(_counted.Reads, total.Reads.Since(recent.Reads)),
+                        Settle(_counted.Writes, requests.Total.Writes.Since(requests.Writes.Recent)),
+                        Settle(_counted.Reads, requests.Total.Reads.Since(requests.Reads.Recent)),
                         0
                     );
-
                 return;
             }
             var present = analysis.FoundIncidents.ToLookup(incident =>
@@ -113,7 +112,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             current.AddFailures(GetRecent(_writes), GetRecent(_reads));
             if (!analysis.Clients.Requests.Measured.IsEmpty)
             {
-                var (before, total) = (_counted, _counted = analysis.Snapshot.Access.Total);
+                var (before, total) = (_counted, _counted = analysis.Clients.Requests.Total);
                 current.AddFailedRequests(
                     Math.Max(0, total.Writes.Since(before.Writes).Failed),
                     Math.Max(0, total.Reads.Since(before.Reads).Failed)

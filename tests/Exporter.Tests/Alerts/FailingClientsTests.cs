@@ -1,0 +1,229 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.Tests.Cli;
+using ClustermgrExporter.Tests.Cli.RulesAndDashboards;
+using ClustermgrSimulator;
+using ClustermgrSimulator.Network;
+
+namespace ClustermgrExporter.Tests.Alerts;
+
+/// <summary>Failing clients page, whatever their cause, and whatever else is open.</summary>
+public sealed class FailingClientsTests
+{
+    private const string Waves = "2:00+1:00*12 failures 100; 2:20+1:00*12 failures 0";
+
+    /// <param name="expected">Each page as its name, its subject, and the minute before which it must open.</param>
+    [Theory]
+    [InlineData(Waves, "SomeClientsFail requests 5")]
+    [InlineData(
+        "2:00+1:00*8 process ACCESS stranded z1; 2:20+1:00*8 process ACCESS none z1",
+        "SomeClientsFail requests through 10.4.1.1:9500 5"
+    )]
+    [InlineData(
+        "2:00 process ACCESS stranded z1; 2:35+0:40*14 service ACCESS off z1; 2:37+0:40*14 service ACCESS on z1",
+        "SomeClientsFail requests through 10.4.1.1:9500 4, SomeClientsFail requests 14"
+    )]
+    [InlineData(
+        "1:00 service ACCESS off z0; 13:00 failures 60",
+        "SomeClientsFail 10.4.0.1:9500 3, SomeClientsFail requests 15"
+    )]
+    [InlineData(
+        "1:00 service ACCESS off z0; 13:00 failures 100",
+        "SomeClientsFail 10.4.0.1:9500 3, AllClientsFail requests 15"
+    )]
+    [InlineData(
+        "1:00 service PROXY off z0; 13:00 failures 100",
+        "SomeClientsFail proxies of z0 3, SomeClientsFail requests 12, AllClientsFail requests 15"
+    )]
+    [InlineData("1:00 failures 8; 13:00 failures 100", "SomeClientsFail requests 3, AllClientsFail requests 15")]
+    [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3, SomeClientsFail requests 11")]
+    [InlineData("1:00 service PROXY off", "AllClientsFail all proxies 3, AllClientsFail requests 12")]
+    public void EachChangeForTheWorsePages(string steps, string expected)
+    {
+        var pages = Play(16, steps).GetSentPages(Matrix.Compact).OrderBy(page => page.From).ToList();
+
+        var wanted = expected.Split(", ").Select(page => page.Split(' ')).ToList();
+        Assert.Equal(
+            wanted.Select(page => string.Join(' ', page[..^1])),
+            pages.Select(page => $"{page.Alert} {page.GetLabel("subject")}")
+        );
+        Assert.All(
+            pages.Zip(wanted),
+            pair => Assert.InRange(pair.First.From, 60, IncidentRun.Time($"{pair.Second[^1]}:00").TotalSeconds)
+        );
+        Assert.DoesNotContain(
+            pages,
+            page => steps.Contains("13:00") && page.From > 780 && page.FirstTitle.Contains("10.4.0.1")
+        );
+    }
+
+    [Fact]
+    public void TheStatusIsNotHealthyBetweenTwoWaves() =>
+        Watch(
+            6,
+            Waves,
+            (at, analysis) =>
+                Assert.True(
+                    at.TotalSeconds < 150
+                        || analysis.Evaluated().Verdict.Text.Contains("% of writes fail", StringComparison.Ordinal),
+                    $"{at}: {analysis.Evaluated().Verdict.Text}"
+                )
+        );
+
+    [Theory]
+    [InlineData("2:00 hang 3", "", "MemberFault")]
+    [InlineData("2:00 hang 3", "canary", "MemberFault")]
+    [InlineData("2:00 kill 2 3", "", "QuorumDown")]
+    [InlineData("2:00 kill 2 3", "beside", "QuorumDown")]
+    [InlineData("0:00 traffic 10; 2:00 io 1 hung; 2:10 failures 100", "access", "DiskHung")]
+    public void ACausePostponesThePageAboutClientsByTenMinutes(string steps, string settings, string cause)
+    {
+        var input = CompactRulesTests.Play(18, steps, settings);
+        var dropped = AlertRules.Parse(CommandOutput.Run("rules", "--profile=compact", $"--drop={cause}").Output, "");
+
+        var first = input.GetSentPages(Matrix.Compact).MinBy(page => page.From)!;
+        var second = Assert.Single(input.GetSentPages(dropped));
+
+        Assert.Equal((cause, "AllClientsFail"), (first.Alert, second.Alert));
+        Assert.InRange(second.From - first.From, 9 * 60, 12 * 60);
+    }
+
+    [Theory]
+    [InlineData("2:00 failures 100; 5:00 traffic 0; 5:10 failures 0", "")]
+    [InlineData("2:00 failures 100; 5:00 traffic 0; 9:00 exporters restart", "")]
+    [InlineData("0:01 traffic 0.05; 1:00 failures 50; 9:00 exporter 2 restart", "twice")]
+    [InlineData("0:01 traffic 0.1; 1:00 process ACCESS stranded z1; 6:00 exporter 2 restart", "twice")]
+    public void OnlyASeenSuccessResolvesThePage(string steps, string settings)
+    {
+        var pages = Play(16, steps, settings).GetSentPages(Matrix.Compact);
+
+        Assert.NotEmpty(pages);
+        Assert.All(pages, page => Assert.Null(page.To));
+    }
+
+    [Fact]
+    public void AHeldPageSaysSoInTheStatus() =>
+        Assert.Contains(
+            "is held",
+            Watch(12, "2:00 failures 100; 4:00 traffic 0").Evaluated().Verdict.Text,
+            StringComparison.Ordinal
+        );
+
+    [Theory]
+    [InlineData("restart")]
+    [InlineData("resume")]
+    public void AHeldPageSaysSoAndEndsWhenTheClusterIsRetiredForAWhile(string restart)
+    {
+        var input = Play(
+            22,
+            $"2:00 failures 100; 4:00 traffic 0; 5:00 exporters {restart}; 15:00 exporters retire; 18:00 exporters watch"
+        );
+
+        var page = Assert.Single(input.GetSentPages(Matrix.Compact));
+        Assert.InRange(page.To ?? 0, 15 * 60, 18 * 60);
+        Assert.Contains("Held", page.LastTitle, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void TheOnlyAccessServiceIsDeadInTheAlertsNameAndInAOneOffCheck()
+    {
+        var fixture = new StatusCliFixture();
+        using var cluster = fixture.Simulated();
+        SimulatorCommands.Execute(cluster, "service ACCESS off z0");
+
+        var report = fixture.Judge(
+            _ => new SimulatorHandler([cluster], fixture.Clock),
+            StatusCliFixture.Config(cluster) with
+            {
+                Access = [new("http://10.4.0.1:9500")],
+            }
+        )[0];
+        var pages = Play(5, "2:00 service ACCESS off").GetSentPages(Matrix.Compact);
+
+        Assert.Equal((ClientCan.No, VerdictKind.Findings), (report.Analysis.Clients.Writes?.Answer, report.Kind));
+        Assert.NotNull(report.GetWorst(onlyNow: true));
+        Assert.Equal(["AllClientsFail"], pages.Select(page => page.Alert).Distinct());
+    }
+
+    [Theory]
+    [InlineData("2:00 exporter 1 blind 10.3.0.1:9600", "")]
+    [InlineData("2:00 firewall reject", "")]
+    [InlineData("2:00 exporter 1 blind 10.3.0.1:9600; 6:00 exporters restart", "")]
+    [InlineData("1:00 failures 0.5; 2:00 failures 100; 2:20 failures 0.5", "")]
+    [InlineData("0:01 traffic 0.1; 2:00 failures 100; 2:25 failures 0", "")]
+    public void AProbeABurstOrAHandfulOfFailuresPagesNobody(string steps, string settings) =>
+        Assert.Empty(Play(14, steps, settings).Evaluate(Matrix.Compact).Pages);
+
+    [Fact]
+    public void AReplicaThatLosesItsPathToTheOnlyAccessServiceIsOverruledForGood() =>
+        Assert.Empty(
+            CompactRulesTests
+                .Play(16, "2:00 exporter 1 blind 10.4.0.1:9500", "canary twice")
+                .Evaluate(Matrix.Compact)
+                .Pages
+        );
+
+    [Theory]
+    [InlineData(50, 0, "all clusters")]
+    [InlineData(50, 25, "several clusters")]
+    [InlineData(50, 49, "c49")]
+    [InlineData(1, 0, "c0")]
+    public void ClustersThatLoseTheirExporterTogetherAreOnePage(int clusters, int left, string name)
+    {
+        var input = new InputSeries(TimeSpan.FromMinutes(1));
+        for (var minute = 0; minute < 20; minute++)
+        {
+            input.Add(
+                Enumerable
+                    .Range(0, minute < 5 ? clusters : left)
+                    .SelectMany(
+                        cluster => new[] { "up", "command_info" },
+                        (cluster, metric) => $"clustermgr_{metric}{{cluster=\"c{cluster}\"}}"
+                    )
+                    .ToDictionary(series => series, _ => "1")
+            );
+        }
+
+        var page = Assert.Single(input.Evaluate(Matrix.Compact).Pages);
+
+        Assert.Equal(("ExporterAbsent", name), (page.Alert, page.GetLabel("cluster")));
+    }
+
+    [Fact]
+    public void ARetiredClusterWhoseBlobnodesWereStoppedPagesNoMore()
+    {
+        var input = CompactRulesTests.Play(
+            45,
+            "1:00 host z0 off; 1:00 host z1 off; 1:00 host z2 off; 6:00 exporters retire",
+            ""
+        );
+
+        Assert.DoesNotContain(input.GetSentPages(Matrix.Compact), page => !(page.To < 10 * 60));
+    }
+
+    private static InputSeries Play(int minutes, string steps, string settings = "") =>
+        CompactRulesTests.Play(minutes, $"0:00 traffic 10; {steps}", $"access {settings}", SendRequests(minutes));
+
+    private static Action<IncidentRun> SendRequests(int minutes) =>
+        run =>
+            Enumerable
+                .Range(0, minutes * 60)
+                .ToList()
+                .ForEach(second => run.At($"{second}", () => run.Cluster.SendClientRequests()));
+
+    private static ClusterAnalysis Watch(int minutes, string steps, Action<TimeSpan, ClusterAnalysis>? watch = null)
+    {
+        ClusterAnalysis last = null!;
+        var incident = IncidentTable.Create(["incident", $"{minutes}:00", "", $"0:00 traffic 10; {steps}", "access"]);
+        IncidentRun.Play(
+            incident with
+            {
+                Script = incident.Script + SendRequests(minutes),
+            },
+            watch: watch + ((_, analysis) => last = analysis)
+        );
+        return last;
+    }
+}
