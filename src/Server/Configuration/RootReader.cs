@@ -49,8 +49,9 @@ internal static class RootReader
         var alerting = new AlertingReader(context).Read(top);
         var patterns = ClusterFiles.ReadPatterns(top, context);
         var usedNames = new NameRegistry();
+        var hasClusters = top.Has("clusters");
         var mayBeEmpty = !patterns.IsEmpty || top.Has("retired_clusters");
-        var own = top.Has("clusters") || !mayBeEmpty ? ReadClusters(top, context, usedNames, mayBeEmpty) : [];
+        var own = hasClusters || !mayBeEmpty ? ReadClusters(top, context, usedNames, mayBeEmpty) : [];
         config = config with
         {
             ClusterFiles = patterns,

@@ -2,8 +2,8 @@ using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>The rule of docs/alerting.md, checked against what the simulator's clients got. SEEDS=FIRST-LAST plays other
-/// seeds.</summary>
+/// <summary>The rule of docs/alerting.md, checked against what the simulator's clients got. SEEDS=FIRST-LAST plays
+/// other seeds.</summary>
 public sealed class ClientRuleProperties
 {
     private const int Minutes = 12,

@@ -147,7 +147,8 @@ internal static class ClientConditions
             );
     }
 
-    /// <summary>The classic alerts have no delay for real requests, so their conditions wait for that of the page.</summary>
+    /// <summary>The classic alerts have no delay for real requests, so their conditions wait for that of the
+    /// page.</summary>
     private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer)
     {
         var (memory, settings) = (analysis.Raft.Memory, analysis.Snapshot.Settings.Paging);

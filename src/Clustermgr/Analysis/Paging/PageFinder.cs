@@ -195,7 +195,8 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     private PageKey GetDeadKey(string access) =>
         new(analysis.Clients.Requests.AreAllDead ? PageKind.AllClientsFail : PageKind.SomeClientsFail, access);
 
-    /// <summary>Differs from the key of a dead service, which any exporter that reaches the service overrules.</summary>
+    /// <summary>Differs from the key of a dead service, which any exporter that reaches the service
+    /// overrules.</summary>
     private static PageKey GetStrandedKey(string access) => new(PageKind.SomeClientsFail, $"requests through {access}");
 
     private static PageCandidate AsOutage(PageCandidate candidate) =>

@@ -9,7 +9,8 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
 {
     private const int MaxBytes = 16 << 20;
 
-    /// <summary>Up to v3.5.0, the statuses of the limiter and of an oversized object. Later they are 429 and 400.</summary>
+    /// <summary>Up to v3.5.0, the statuses of the limiter and of an oversized object. Later they are 429 and
+    /// 400.</summary>
     private const int Limited = 552,
         Oversized = 553;
 

@@ -1,8 +1,8 @@
 namespace Clustermgr.Sources.Access;
 
 /// <summary>The requests of clients in a period.</summary>
-/// <param name="CutShort">Reads that ended early, and are not counted in <paramref name="Reads"/>. A canceled download, a
-/// deleted blob and an unreadable one look the same.</param>
+/// <param name="CutShort">Reads that ended early, and are not counted in <paramref name="Reads"/>. A canceled download,
+/// a deleted blob and an unreadable one look the same.</param>
 public readonly record struct Traffic(RequestCount Writes, RequestCount Reads, long CutShort)
 {
     public long All => Writes.All + Reads.All;

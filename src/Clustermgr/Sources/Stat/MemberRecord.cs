@@ -37,7 +37,8 @@ public sealed record MemberRecord
     /// <summary>When the member last changed between up and down; null before the first poll.</summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>When the member last refused a connection, as it does while it restarts; null if it never has.</summary>
+    /// <summary>When the member last refused a connection, as it does while it restarts; null if it never
+    /// has.</summary>
     public DateTimeOffset? RefusedAt { get; init; }
 
     /// <summary>The member's own latest response; null before the first and once it is stale.</summary>
