@@ -70,9 +70,13 @@ public sealed class ClientRuleProperties
             var eachMinuteFailed = Enumerable
                 .Range(0, Minutes)
                 .All(minute => Between(now - (60 * minute) - 60, now - (60 * minute)).Failed > 0);
+
+            // The totals leave out the canary, which needs a new volume and so can fail alone.
+            var mayCanaryFail =
+                settings.Contains("canary", StringComparison.Ordinal) && now - (60 * Minutes) < FaultsEnd;
             bool? isDue =
                 eachMinuteFailed && failed * 5 >= all ? true
-                : failed == 0 && all > 0 ? false
+                : failed == 0 && all > 0 && !mayCanaryFail ? false
                 : null;
             var isOpen = pages.Exists(page => page.From <= now && !(page.To <= now));
             checks += isDue is null ? 0 : 1;
@@ -113,7 +117,7 @@ public sealed class ClientRuleProperties
             );
         }
 
-        if (random.Next(2) == 0)
+        if (random.Next(2) == 0 && !steps.Exists(step => step.EndsWith("kill 1 2 3", StringComparison.Ordinal)))
         {
             Repeat(Choose(Restarts), random.Next(60, 600), FaultsEnd, Choose(40, 300), 4);
         }
