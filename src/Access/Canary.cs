@@ -201,7 +201,7 @@ public sealed class Canary(
             IsAnswered = answer.Outcome is Outcome.Ok or Outcome.HttpError,
             WasLate = answer.WasLate,
         };
-        var isLeaderless = state.Analysis.Diagnosis.IsLeaderless;
+        var isLeaderless = state.Analysis.Diagnosis.IsLeaderlessForClients;
         state.Apply(before => before.ApplyCanary(access.Name, mode, step, attempt, isLeaderless));
     }
 }

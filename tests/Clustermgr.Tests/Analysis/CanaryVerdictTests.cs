@@ -85,7 +85,7 @@ public sealed class CanaryVerdictTests
                     null,
                     CanaryStep.Put,
                     new(Start, TimeSpan.FromMilliseconds(18), write == '+' ? "" : "broken"),
-                    ClusterAnalysis.FromSnapshot(before).Diagnosis.IsLeaderless
+                    ClusterAnalysis.FromSnapshot(before).Diagnosis.IsLeaderlessForClients
                 )
         );
 }

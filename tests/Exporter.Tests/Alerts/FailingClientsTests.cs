@@ -60,6 +60,18 @@ public sealed class FailingClientsTests
     }
 
     [Fact]
+    public void AFailingCanaryPagesWhileTheLeaderRejectsTheExporter()
+    {
+        var input = CompactRulesTests.Play(18, "2:00 vanish 3; 2:03 fault 1 auth", "beside canary refresh=10");
+
+        Assert.Contains(
+            input.GetSentPages(Matrix.Rules),
+            page => page is { Alert: "ClientsCannotWrite", From: < 5 * 60 }
+        );
+        Assert.Contains(input.GetSentPages(Matrix.Compact), page => page.From < 5 * 60);
+    }
+
+    [Fact]
     public void TheStatusIsNotHealthyBetweenTwoWaves() =>
         Watch(
             6,

@@ -59,6 +59,15 @@ public sealed class ConditionAnalysis
 
     public bool IsLeaderless => Holds(ConditionKind.QuorumLost) || Holds(ConditionKind.NoLeader);
 
+    /// <summary>Whether clients lack a leader too. A leader that only rejects the exporter still serves quorum
+    /// reads through the other members.</summary>
+    public bool IsLeaderlessForClients =>
+        Holds(ConditionKind.QuorumLost)
+        || (
+            Holds(ConditionKind.NoLeader)
+            && !(Snapshot.LinearizableReadUp is true && Snapshot.LinearizableReadAt > GetBegin(ConditionKind.NoLeader))
+        );
+
     public IEnumerable<PastCondition> NoLongerKnown =>
         Memory.Conditions.Where(past => GetState(past.Condition) == ConditionState.Unknown);
 
@@ -72,6 +81,9 @@ public sealed class ConditionAnalysis
     /// <summary>When this exporter first saw the condition become true; the current time for a new condition.</summary>
     public DateTimeOffset GetBegin(Condition condition) =>
         Memory.Conditions.FirstOrDefault(past => past.Condition.IsSameAs(condition))?.Began ?? Snapshot.At;
+
+    public DateTimeOffset GetBegin(ConditionKind kind) =>
+        Memory.Conditions.FirstOrDefault(past => past.Condition.Kind == kind)?.Began ?? Snapshot.At;
 
     public bool Holds(ConditionKind kind, Subject? subject = null) =>
         !Holding.IsEmpty

@@ -204,7 +204,7 @@ internal static partial class IncidentFinder
             [],
             null,
             Messages.FixedWritesAndReads,
-            analysis.GetBegin(ConditionKind.ClientsCannotWrite.No)
+            analysis.GetBegin(ConditionKind.ClientsCannotWrite)
         )
         {
             Fault = why,

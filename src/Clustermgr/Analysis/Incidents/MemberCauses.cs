@@ -245,7 +245,7 @@ internal static class MemberCauses
 
     private static bool IsElecting(ConditionAnalysis analysis) =>
         MayHaveMajority(analysis.Raft)
-        && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader.No) < ElectionLasts
+        && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoLeader) < ElectionLasts
         // If the member considers all disks expired, it has had no leader for minutes: too long for an election.
         && !(IsAlone(analysis) && analysis.Clients.WritesByMember[0]?.Obstacle == WriteObstacle.CutOff);
 
