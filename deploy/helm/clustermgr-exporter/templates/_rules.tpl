@@ -46,7 +46,7 @@
   {{- $known := get $thresholds (trimPrefix "Clustermgr" $name) | default dict }}
   {{- range $key, $value := $settings }}
     {{- $path := printf "rules.set.%s.%s" $name $key }}
-    {{- if and (eq $key "for") (hasPrefix "last_over_time(cluster_page:" $rule.expr) }}
+    {{- if and (eq $key "for") (contains "clustermgr_page{page=" $rule.expr) (eq $changes.profile "compact") }}
       {{- fail (printf "%s: the exporter decides when this pages; set config.paging.delays" $path) }}
     {{- else if and (eq $key "for") (eq $rule.alert "ClustermgrCommitWentBack") (ge (include "clustermgr-exporter.milliseconds" $value | int64) 3600000) }}
       {{- fail (printf "%s: the alert compares with the last hour, and would never fire" $path) }}
