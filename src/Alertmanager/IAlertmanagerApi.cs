@@ -11,6 +11,9 @@ internal interface IAlertmanagerApi
     [Get("/api/v2/alerts?active=true")]
     Task<HttpResponseMessage> GetActiveAlertsAsync(string filter, CancellationToken ct);
 
+    [Get("/api/v2/alerts/groups")]
+    Task<HttpResponseMessage> GetGroupsAsync(string filter, CancellationToken ct);
+
     [Get("/api/v2/status")]
     Task<HttpResponseMessage> GetStatusAsync(CancellationToken ct);
 

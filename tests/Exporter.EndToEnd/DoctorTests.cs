@@ -1,3 +1,7 @@
+using WireMock.RequestBuilders;
+using WireMock.ResponseBuilders;
+using WireMock.Server;
+
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Breaks links of a real chain. Independent links are broken together, which saves starts.</summary>
@@ -138,10 +142,54 @@ public sealed class DoctorTests
             + $"static_configs: [{{ targets: ['{url.Authority}'] }}]";
     }
 
+    [Fact]
+    public async Task DoctorFailsAnExporterThatStillPollsAnOldConfiguration()
+    {
+        await using var cluster = LocalCluster.Start();
+        await using var exporter = await ExporterProcess.StartAsync(["--clustermgr.url=http://127.0.0.1:1"], Ct);
+
+        await AssertFailsAsync("exporter", [.. cluster.Flags, $"--exporter={exporter.Root}"]);
+    }
+
+    [Fact]
+    public async Task DoctorJudgesOnlyTheExportersTargetsThroughAGatewayWithATokenAndWithoutTheConfiguration()
+    {
+        AlertChain.Need();
+        await using var site = new Site();
+        var cluster = site.Keep(LocalCluster.Start());
+        var exporter = site.Keep(await ExporterProcess.StartAsync([.. cluster.Flags], Ct));
+        var prometheus = await site.StartServerAsync(
+            $"rule_files: [{Site.CompactRules}]\n{Attach(await site.StartAlertmanagerAsync())}"
+                + Site.Scrape("", exporter).Replace("targets: [", "targets: ['127.0.0.1:1', ", StringComparison.Ordinal)
+        );
+        using var gateway = WireMockServer.Start();
+        gateway
+            .Given(
+                Request
+                    .Create()
+                    .WithHeader("Authorization", "Bearer sesame")
+                    .WithPath(path => !path.EndsWith("/config", StringComparison.Ordinal))
+            )
+            .RespondWith(Response.Create().WithProxy($"http://{prometheus.Authority}"));
+        string[] flags =
+        [
+            .. cluster.Flags,
+            $"--exporter={exporter.Root}",
+            $"--prometheus={gateway.Url}",
+            $"--prometheus.bearer-token-file={site.Folder.Write("token", "sesame")}",
+        ];
+
+        await AssertFailsAsync("", flags);
+
+        var (_, output, _) = await ExporterProcess.RunAsync(["doctor", .. flags], Ct);
+        Assert.Matches("ok +target +up: ", output);
+        Assert.Contains("No check failed. Not checked: label-limit", output, StringComparison.Ordinal);
+    }
+
     internal static string Attach(AlertmanagerProcess alertmanager) =>
         $"alerting: {{ alertmanagers: [{{ static_configs: [{{ targets: ['{alertmanager.Url.Authority}'] }}] }}] }}\n";
 
-    private static async Task AssertFailsAsync(string links, IEnumerable<string> flags)
+    internal static async Task AssertFailsAsync(string links, IEnumerable<string> flags)
     {
         (int Exit, string Output, string Error) result = default;
         await Eventually.HoldsAsync(

@@ -18,7 +18,7 @@ public sealed class QuickStartTests
             .Matches(section, "```(?:sh|yaml)\n(.*?)```", RegexOptions.Singleline)
             .Select(block => block.Groups[1].Value)
             .ToList();
-        var (init, start, job, reload, doctor, rehearse) = (steps[1], steps[2], steps[3], steps[4], steps[5], steps[6]);
+        var (init, start, job, reload, doctor, test) = (steps[1], steps[2], steps[3], steps[4], steps[5], steps[6]);
         await using var cluster = await LocalCluster.StartOnHostsAsync(new() { FirstLeader = 2 });
         using var folder = new TempFolder();
         using var receiver = new WebhookReceiver();
@@ -52,29 +52,34 @@ public sealed class QuickStartTests
             Ct
         );
         await RunAsync(reload);
+        var named = $"CLUSTERMGR_EXPORTER_EXPORTER=http://{address}";
         Assert.Contains(
-            Localize(rehearse),
-            await RunAsync($"CLUSTERMGR_EXPORTER_EXPORTER=http://{address} {doctor}"),
+            Localize(test).TrimEnd(),
+            (await RunAsync($"{named} {doctor}")).Replace(
+                $" --exporter=http://{address}",
+                "",
+                StringComparison.Ordinal
+            ),
             StringComparison.Ordinal
         );
-        await using var rehearsal = Start(rehearse);
-
+        var trace = await RunAsync($"{named} {test}");
         var page = await Eventually.FindAsync(
             TimeSpan.FromMinutes(5),
             "the page arrives",
             _ => Task.FromResult(receiver.All.FirstOrDefault()),
-            () => rehearsal,
+            () => trace,
             Ct
         );
         var alert = Assert.Single(page.Alerts);
-        Assert.Equal(("QuorumDown", "critical"), (alert.Name, alert.Labels["severity"]));
-        Assert.EndsWith("#clustermgrquorumdown", alert.Annotations["runbook_url"], StringComparison.Ordinal);
-        Assert.Contains("Start clustermgr on", alert.Annotations["description"], StringComparison.Ordinal);
-        Assert.StartsWith(
-            "blobstore: ",
-            await RunAsync($"clustermgr-exporter status --exporter=http://{address} --fail-on=firing"),
-            StringComparison.Ordinal
-        );
+        Assert.Equal(("TestPage", "critical"), (alert.Name, alert.Labels["severity"]));
+        Assert.EndsWith("#clustermgrtestpage", alert.Annotations["runbook_url"], StringComparison.Ordinal);
+        Assert.Contains($"\"{alert.Annotations["summary"]}\", from the receiver all", trace, StringComparison.Ordinal);
+        using var browser = new HttpClient();
+        foreach (var link in (string[])["runbook_url", "dashboard_url"])
+        {
+            var url = new Uri($"http://{address}{new Uri(alert.Annotations[link]).PathAndQuery}");
+            Assert.Contains("TestPage", await browser.GetStringAsync(url, Ct), StringComparison.Ordinal);
+        }
 
         string Localize(string line) =>
             new StringBuilder(line)

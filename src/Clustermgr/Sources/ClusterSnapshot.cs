@@ -35,6 +35,8 @@ public sealed record ClusterSnapshot
 
     public required AnalysisSettings Settings { get; init; }
 
+    public TestPage? TestPage { get; init; }
+
     public required ImmutableArray<MemberRecord> Members { get; init; }
 
     /// <summary>The task switches, in the order of <see cref="TaskSwitches.Keys"/>.</summary>

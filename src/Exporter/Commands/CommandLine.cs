@@ -48,6 +48,7 @@ internal static class CommandLine
             SimulateCommand.Create(),
             Setup.InitCommand.Create(),
             Setup.DoctorCommand.Create(),
+            Setup.TestPageCommand.Create(),
             StatusCommand.Create(),
             HistoryCommand.Create(),
             RunbookCommand.Create(),

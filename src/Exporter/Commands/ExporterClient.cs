@@ -1,6 +1,8 @@
+using System.Text;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;
@@ -38,16 +40,38 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
     public Task<ExporterDocument> GetExporterAsync(CancellationToken ct) =>
         GetAsync(ExporterDocument.Path, ExporterJson.Default.ExporterDocument, ct);
 
+    public async Task<string> GetMetricsAsync(string path, string cluster, CancellationToken ct) =>
+        Encoding.UTF8.GetString(await SendAsync(HttpMethod.Get, $"{path}?cluster={Uri.EscapeDataString(cluster)}", ct));
+
+    public Task RaiseTestPageAsync(string cluster, Guid id, CancellationToken ct) =>
+        SendAsync(HttpMethod.Put, $"{WebPaths.TestPage}?cluster={Uri.EscapeDataString(cluster)}&id={id:N}", ct);
+
     public void Dispose() => _http.Dispose();
+
+    private string NotAnExporter => $"what answers at {address.Url} is not an exporter, or has another version";
 
     private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken ct)
     {
         try
         {
-            using var response = await _http.GetAsync(path.TrimStart('/'), ct);
+            return JsonSerializer.Deserialize(await SendAsync(HttpMethod.Get, path, ct), type)
+                ?? throw new JsonException();
+        }
+        catch (JsonException)
+        {
+            throw new ExporterException(NotAnExporter);
+        }
+    }
+
+    private async Task<byte[]> SendAsync(HttpMethod method, string path, CancellationToken ct)
+    {
+        try
+        {
+            using var request = new HttpRequestMessage(method, path.TrimStart('/'));
+            using var response = await _http.SendAsync(request, ct);
             var body = await response.Content.ReadAsByteArrayAsync(ct);
             return response.IsSuccessStatusCode
-                ? JsonSerializer.Deserialize(body, type) ?? throw new JsonException()
+                ? body
                 : throw new ExporterException(DescribeRefusal(response.StatusCode, body), response.StatusCode);
         }
         catch (Exception e) when (address.DescribeFailure(e, timeout, "--exporter.ca-file") is { } reason)
@@ -56,7 +80,7 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
         }
         catch (JsonException)
         {
-            throw new ExporterException($"what answers at {address.Url} is not an exporter, or has another version");
+            throw new ExporterException(NotAnExporter);
         }
     }
 
@@ -75,7 +99,19 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
 internal sealed record ApiError(string Error);
 
 /// <param name="Reports">Null if reports were not requested, or if the exporter is older than 1.2.0.</param>
-internal sealed record ApiClusterList(ApiName[] Clusters, ApiClusterResponse[]? Reports = null);
+internal sealed record ApiClusterList(
+    ApiListedCluster[] Clusters,
+    ApiClusterResponse[]? Reports = null,
+    string TelemetryPath = "/metrics"
+);
+
+internal sealed record ApiListedCluster(
+    string Name,
+    string[]? MemberNames = null,
+    int? MembersUp = null,
+    bool Sidecar = false,
+    bool PolledOnce = true
+);
 
 /// <summary>The fields of a cluster that commands use. Exporters before 1.2.0 send no incidents.</summary>
 internal sealed record ApiCluster(

@@ -26,7 +26,7 @@ internal sealed class ExporterFlags(
         $"PEM file with its CA certificate (default: the system's). Example: --{server}.ca-file=ca.pem"
     );
 
-    private readonly LoginFlags _login = new(server);
+    private readonly LoginFlags _login = new(server, namesToken: server != "exporter");
 
     public ImmutableArray<Option> All => [_url, _authority, .. _login.All];
 
@@ -49,10 +49,10 @@ internal sealed class ExporterFlags(
 
     public bool IsNone(FlagValues values) => values.Text(_url)?.Text == "none";
 
-    /// <summary>Repeats the given CA and login flags, for a suggested command.</summary>
-    public string FormatCredentials(FlagValues values) =>
+    /// <summary>Repeats the given flags, for a suggested command.</summary>
+    public string Format(FlagValues values) =>
         string.Concat(
-            from option in All.Skip(1)
+            from option in All
             from given in values.Repeated(option)
             select $" {option.Name}={ShellText.Quote(given.Text)}"
         );

@@ -6,7 +6,8 @@ namespace ClustermgrExporter.Commands;
 /// <summary>The flags for the credentials to a server. The password comes from a file or an environment variable, never
 /// from the command line, which every local user can read.</summary>
 /// <param name="server">The prefix of the flag names, such as "exporter".</param>
-internal sealed class LoginFlags(string server)
+/// <param name="namesToken">Whether a bearer token also has a flag of its own.</param>
+internal sealed class LoginFlags(string server, bool namesToken = false)
 {
     private readonly Option<string> _user = Flag.Text(
         $"--{server}.username=NAME",
@@ -23,12 +24,26 @@ internal sealed class LoginFlags(string server)
         $"Name of the environment variable that holds the password or token. Example: --{server}.password-env=PASSWORD"
     );
 
-    public ImmutableArray<Option> All => [_user, _file, _variable];
+    private readonly Option<string> _token = Flag.Text(
+        $"--{server}.bearer-token-file=FILE",
+        $"File with a bearer token. Example: --{server}.bearer-token-file=/run/secrets/token"
+    );
+
+    public ImmutableArray<Option> All => namesToken ? [_user, _file, _variable, _token] : [_user, _file, _variable];
 
     /// <summary>Returns null if no credentials are given, or after adding an error.</summary>
     public Login? Read(FlagValues values)
     {
         var (user, file, variable) = (values.Text(_user), values.Text(_file), values.Text(_variable));
+        if (namesToken && values.Text(_token) is { } token)
+        {
+            if ((user ?? file ?? variable) is { } other)
+            {
+                values.Errors.Add($"{token.Origin} and {other.Origin} are both given; keep one");
+                return null;
+            }
+            file = token;
+        }
         if (file is not null && variable is not null)
         {
             values.Errors.Add($"{file.Origin} and {variable.Origin} are both given; keep one");

@@ -23,6 +23,7 @@ internal sealed class ClusterRuleEvaluator(
         "alertname",
         "cluster",
         "condition",
+        "cubefs_cluster",
         "exported_cluster",
         "page",
         "scope",

@@ -13,9 +13,9 @@ internal static class CompactRules
     [
         TicketAlert,
         "cluster:clustermgr_retired:bool",
-        "cluster:clustermgr_watched:bool",
-        "cluster:clustermgr_unwatched:bool",
-        "cluster:clustermgr_unwatched:count",
+        "cubefs_cluster:clustermgr_watched:bool",
+        "cubefs_cluster:clustermgr_unwatched:bool",
+        "cubefs_cluster:clustermgr_unwatched:count",
     ];
 
     public static string ReadText() => Assets.ReadText(File);

@@ -22,6 +22,9 @@ internal sealed class ClusterPoller(
 
     public bool PolledOnce => Publication.Snapshot.PolledOnce;
 
+    public void RaiseTestPage(string subject) =>
+        collector.State.Apply(before => before with { TestPage = new(subject, before.At) });
+
     /// <summary>Whether this poller can keep running unchanged under a new configuration.</summary>
     public bool Matches(ClusterConfig other, ExporterConfig otherConfig) =>
         cluster.Matches(other) && config.ToPollSettings() == otherConfig.ToPollSettings();

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
 using ClustermgrExporter.Exposition;
 
@@ -115,14 +116,15 @@ internal static class ExporterSeries
             "Each problem of the exporter itself that limits what it can see or keep.",
             "Always 1; absent if there is none. problem: storage (a file under --storage.path cannot be read, "
                 + "written or locked), probes (they fail on the exporter's side) or overload (its timers run late).",
-            reading => reading.Problems.Select(problem => new Line(true, problem.Problem, problem.Reason))
+            reading =>
+                reading.Problems.Select(problem => new Line(true, problem.Problem, Incident.Shorten(problem.Reason)))
         ),
         Many(
             "clustermgr_exporter_evaluation_failure_info",
             "reason",
             "Why this exporter cannot evaluate the rules: its page shows old alerts, and it sends none.",
             "Always 1. Absent while it evaluates them.",
-            reading => reading.Alerting.Failure is { Length: > 0 } reason ? [new(true, reason)] : []
+            reading => reading.Alerting.Failure is { Length: > 0 } reason ? [new(true, Incident.Shorten(reason))] : []
         ),
         Many(
             "clustermgr_exporter_notifications_total",

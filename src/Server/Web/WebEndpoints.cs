@@ -48,6 +48,7 @@ internal sealed class WebEndpoints
         Add(WebPaths.Healthy, LifecycleEndpoints.HealthyAsync);
         Add(WebPaths.Ready, lifecycle.ReadyAsync);
         _routes[WebPaths.Reload] = (WebPaths.Reload, lifecycle.ReloadAsync);
+        _routes[WebPaths.TestPage] = (WebPaths.TestPage, new TestPageEndpoint(options, registry).ServeAsync);
         foreach (var path in Assets.Paths)
         {
             Add(path, Assets.ServeAsync, "/assets");

@@ -7,6 +7,7 @@ internal static class WebPaths
     public const string Healthy = "/-/healthy";
     public const string Ready = "/-/ready";
     public const string Reload = "/-/reload";
+    public const string TestPage = "/-/test-page";
     public const string Probe = "/probe";
     public const string ServiceDiscovery = "/sd";
 
@@ -38,6 +39,7 @@ internal static class WebPaths
         Healthy,
         Ready,
         Reload,
+        TestPage,
         Probe,
         ServiceDiscovery,
     ];

@@ -133,7 +133,9 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
     /// <summary>Splits an alert's labels into its name, its severity and the remaining labels.</summary>
     public static (string, string, string) Read(IReadOnlyDictionary<string, string> all)
     {
-        var identifying = all.Where(label => label.Key is not ("__name__" or "alertname" or "alertstate" or "severity"))
+        var identifying = all.Where(label =>
+                label.Key is not ("__name__" or "alertname" or "alertstate" or "severity" or "cubefs_cluster")
+            )
             .OrderBy(label => label.Key, StringComparer.Ordinal)
             .Select(label => $"{label.Key}=\"{label.Value}\"");
         return (

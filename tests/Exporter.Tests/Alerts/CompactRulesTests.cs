@@ -18,6 +18,7 @@ public sealed class CompactRulesTests
 
         Assert.Equal("", timeline.Errors);
         TimelineFile.AssertMatches($"{name}-compact", timeline);
+        Assert.InRange(Matrix.Alone(Incidents.Named(name)).GetLongestLabel(), 1, Incident.MaxDescription);
     }
 
     [Theory]
@@ -36,6 +37,43 @@ public sealed class CompactRulesTests
     )]
     public void RoutineWorkPagesNobody(string steps, string settings) =>
         Assert.Empty(Play(12, steps, settings).Evaluate(Matrix.Compact).Pages);
+
+    [Theory]
+    [InlineData("kill 2 3", "prod: the quorum is lost, or there is no steady leader")]
+    [InlineData("io 5 failing", "prod: a disk has failed: disk 5")]
+    public void APageFiresWithItsFixedSummaryWithoutInfoSeriesAndRecordingRules(string fault, string summary)
+    {
+        var input = Play(5, $"2:00 {fault}", "").Renamed(series => series.Replace("_info{", "_dropped{"));
+
+        Assert.Equal(summary, input.GetSentPages(Matrix.Compact.Where(rule => rule.IsAlert))[0].FirstTitle);
+    }
+
+    /// <param name="until">The minute by which the page must have resolved.</param>
+    [Theory]
+    [InlineData("", "", 8)]
+    [InlineData("", "twice", 8)]
+    [InlineData("", "beside", 8)]
+    [InlineData("1:00 kill all", "", 8)]
+    [InlineData("3:00 exporters restart", "", 7)]
+    public void ATestPageFiresOnceAndEndsByItself(string steps, string settings, int until)
+    {
+        var input = Play(
+            12,
+            steps,
+            settings,
+            run => run.At("2:00", () => run.Watchers[0].Registry.Clusters.Single().RaiseTestPage("0a1b"))
+        );
+
+        Assert.All(
+            [Matrix.Compact, Matrix.Rules],
+            rules =>
+            {
+                var page = Assert.Single(input.GetSentPages(rules), page => page.Alert == "TestPage");
+                Assert.Equal("prod: Test page: nothing is broken", page.FirstTitle);
+                Assert.InRange(page.To ?? int.MaxValue, 3 * 60, until * 60);
+            }
+        );
+    }
 
     [Fact]
     public void AReplicaThatLosesItsOwnPathToTheAccessServicePagesNobody()

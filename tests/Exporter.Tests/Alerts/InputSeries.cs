@@ -39,6 +39,12 @@ internal sealed class InputSeries(TimeSpan interval)
         Scrapes++;
     }
 
+    /// <summary>Returns the size of the longest label value, in bytes.</summary>
+    public int GetLongestLabel() =>
+        _runs
+            .Keys.SelectMany(key => SampleLine.ParseSeries(key).Labels)
+            .Max(label => Encoding.UTF8.GetByteCount(label.Value));
+
     /// <summary>Returns a copy in which the given scrape failed, so every series is stale until the next
     /// scrape.</summary>
     public InputSeries WithoutScrape(int failed) =>

@@ -27,7 +27,7 @@ internal static class HelpText
         ("Run", ["serve", "healthcheck", "alerting"]),
         ("Inspect", ["demo", "simulate", "status", "history", "runbook", "rehearse"]),
         ("Show and change a cluster", ["disk", "task", "member", "leader"]),
-        ("Set up", ["init", "doctor", "rules", "dashboards", "completion", "man", "version"]),
+        ("Set up", ["init", "doctor", "test-page", "rules", "dashboards", "completion", "man", "version"]),
     ];
 
     public static void Install(RootCommand root)

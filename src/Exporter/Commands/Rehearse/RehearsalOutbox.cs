@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Collection;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Telemetry;
@@ -13,10 +14,19 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
     private readonly AlertingTelemetry _telemetry = new();
     private readonly TimeProvider _time;
     private readonly AlertmanagerSender _sender;
+    private readonly AlertmanagerClient _client;
+    private readonly Action<string> _print;
+    private bool _isGroupingKnown;
 
     public RehearsalOutbox(AlertmanagerConfig config, Action<string> print, TimeProvider time)
     {
-        _time = time;
+        (_time, _print) = (time, print);
+        _client = AlertmanagerClient.Create(
+            config,
+            CollectorFactory.CreateTlsOptions(config.Tls),
+            new NameResolver(),
+            time
+        );
         var log = new LoggerConfiguration().WriteTo.Sink(new PrintSink(print)).CreateLogger();
         _sender = new(config, new NameResolver(), _telemetry, time, log);
     }
@@ -35,9 +45,36 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
         {
             await _sender.Idle;
         }
+        if (!_isGroupingKnown && firing.Any() && HasDeliveredAll)
+        {
+            await _client.ReadGroupsAsync("rehearsal=\"true\"", WarnAboutGrouping, CancellationToken.None);
+        }
     }
 
-    public ValueTask DisposeAsync() => _sender.DisposeAsync();
+    public ValueTask DisposeAsync()
+    {
+        _client.Dispose();
+        return _sender.DisposeAsync();
+    }
+
+    /// <summary>A real alert that joins the group of a rehearsal is sent only after group_interval.</summary>
+    private void WarnAboutGrouping(JsonElement groups)
+    {
+        _isGroupingKnown = groups.GetArrayLength() > 0;
+        var shared = groups
+            .EnumerateArray()
+            .Select(group => group.GetProperty("labels").EnumerateObject().ToList())
+            .FirstOrDefault(labels =>
+                !labels.Exists(label => $"{label.Name}={label.Value}".Contains("rehearsal", StringComparison.Ordinal))
+            );
+        if (shared is not null)
+        {
+            _print(
+                $"warning: Alertmanager groups this rehearsal with real alerts, by [{string.Join(", ", shared.Select(label => label.Name))}]. "
+                    + "A real page can now wait for group_interval. Add rehearsal to group_by, or use test-page."
+            );
+        }
+    }
 
     private static AlertMessage AddRehearsalNotice(AlertMessage message, string scenario) =>
         message with

@@ -1,21 +1,36 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Clustermgr.Admin;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Client;
+using Clustermgr.Collection;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Web;
+using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;
 
 /// <summary>What a site's pages look like, and where Prometheus sends them.</summary>
-/// <param name="Pages">The labels of each paging alert, except those of its cluster and subject.</param>
+/// <param name="Pages">The labels of each paging alert, except those of its cluster. The subject is a placeholder.</param>
 internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<Uri> Alertmanagers, bool LinksToExporter)
 {
     public static AlertSetup FromConfig(ExporterConfig config, AlertingConfig? alerting)
     {
         var external = alerting?.ExternalLabels ?? ImmutableSortedDictionary<string, string>.Empty;
+        var rules = DirectRules.Load(config, out _);
         return new(
             [
-                .. from rule in DirectRules.Load(config, out _).All
+                .. from rule in rules.All
                 where config.PageSeverities.Contains(rule.Severity)
-                select GetLabels(rule.Name, rule.Labels.Concat(external)),
+                select GetLabels(rule.Name, rule.Labels.Concat(external), !rules.IsCompact),
             ],
             [],
             !ReplacesLinks(external)
@@ -24,8 +39,26 @@ internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<U
 
     public static Dictionary<string, string> GetLabels(
         string alert,
-        IEnumerable<KeyValuePair<string, string>> labels
-    ) => labels.Prepend(new("alertname", alert)).DistinctBy(label => label.Key).ToDictionary();
+        IEnumerable<KeyValuePair<string, string>> labels,
+        bool isClassic
+    )
+    {
+        var shortName = alert.Replace(DirectRules.Prefix, "", StringComparison.Ordinal);
+        var name = LabelNames.ToSnakeCase(shortName);
+        KeyValuePair<string, string>[] ofSeries = (isClassic, shortName) switch
+        {
+            (true, "Outage") => [new("page", "member_fault"), new("scope", "cluster"), new("subject", "any subject")],
+            (true, _) when ConditionKind.Find(name) is not null => [new("condition", name)],
+            (false, nameof(PageKind.QuorumDown) or nameof(PageKind.MonitoringBlind)) => [new("page", name)],
+            (false, _) when Enum.TryParse<PageKind>(shortName, out _) =>
+            [
+                new("page", name),
+                new("subject", "any subject"),
+            ],
+            _ => [],
+        };
+        return ofSeries.Prepend(new("alertname", alert)).Concat(labels).DistinctBy(label => label.Key).ToDictionary();
+    }
 
     public static bool ReplacesLinks(IReadOnlyDictionary<string, string> external) =>
         external.ContainsKey("docs_url") && external.ContainsKey("grafana_url");

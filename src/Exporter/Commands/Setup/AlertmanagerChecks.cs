@@ -26,22 +26,20 @@ internal static class AlertmanagerChecks
                 ct
             );
         }
-        return answer.Accepted
-            ? checks
-            :
-            [
-                Check.Fail(
-                    "alertmanager",
-                    $"{name}: {answer.Detail}",
-                    answer.Outcome switch
-                    {
-                        Outcome.Auth => "give --alertmanager.username and --alertmanager.password-file",
-                        Outcome.Tls => "give --alertmanager.ca-file",
-                        _ => "start it; if it has another address from here, give --alertmanager=URL",
-                    }
-                ),
-            ];
+        return answer.Accepted ? checks : [Fail(name, answer)];
     }
+
+    public static Check Fail(string name, AlertDelivery answer) =>
+        Check.Fail(
+            "alertmanager",
+            $"{name}: {answer.Detail}",
+            answer.Outcome switch
+            {
+                Outcome.Auth => "give --alertmanager.username and --alertmanager.password-file",
+                Outcome.Tls => "give --alertmanager.ca-file",
+                _ => "start it; if it has another address from here, give --alertmanager=URL",
+            }
+        );
 
     private static Check CheckConfiguration(string name, string yaml) =>
         Regex.IsMatch(yaml, @"template\s+\S?""clustermgr\.")
@@ -54,8 +52,8 @@ internal static class AlertmanagerChecks
             )
             : Check.Ok("alertmanager", name);
 
-    /// <summary>A silence that names a subject matches none of these label sets. Outage stands for every
-    /// outage.</summary>
+    /// <summary>A silence that names one subject matches none of these label sets. It is fatal to hide every outage:
+    /// the pages about the quorum and about clients, or the classic Outage.</summary>
     private static Check CheckSilences(JsonElement silences, ExporterConfig config, AlertSetup alerts)
     {
         var active = silences
@@ -66,11 +64,15 @@ internal static class AlertmanagerChecks
             from cluster in config.Clusters
             from silence in active
             let hidden = alerts
-                .Pages.Where(page => Matches(silence, new(page) { ["cluster"] = cluster.Name }))
+                .Pages.Where(page =>
+                    Matches(silence, new(page) { ["cluster"] = cluster.Name, ["cubefs_cluster"] = cluster.Name })
+                )
                 .Select(page => page["alertname"])
                 .ToList()
             where hidden.Count > 0
-            let isFatal = hidden.Count == alerts.Pages.Count || hidden.Contains("ClustermgrOutage")
+            let isFatal = hidden.Count == alerts.Pages.Count
+                || hidden.Contains("ClustermgrOutage")
+                || (hidden.Contains("ClustermgrQuorumDown") && hidden.Contains("ClustermgrAllClientsFail"))
             let id = silence.GetProperty("id")
             let what = hidden.Count == alerts.Pages.Count ? "all pages" : Check.List(hidden)
             select new Check(

@@ -1,149 +1,72 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Clustermgr.Admin;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Client;
+using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using Clustermgr.Sources;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;
 
-/// <summary>Checks that Prometheus scrapes the exporter, evaluates its rules, and knows an Alertmanager.</summary>
-internal sealed class PrometheusChecks(HttpClient http, ExporterConfig config, CancellationToken ct)
+/// <summary>Checks that the exporter is scraped, and that its series arrive in the store.</summary>
+internal sealed class ScrapeChecks(
+    PrometheusClient store,
+    ExporterConfig config,
+    AdminSession session,
+    CancellationToken ct
+)
 {
-    private const string PrintRules = "load one file, from clustermgr-exporter rules --profile=compact, in rule_files";
-
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
-
     /// <summary>After a reload, Prometheus takes 5 s to discover targets and Alertmanagers.</summary>
     private static readonly TimeSpan DiscoveryTime = TimeSpan.FromSeconds(7);
 
-    /// <returns>Null if Prometheus cannot be read.</returns>
-    public static async Task<AlertSetup?> RunAsync(
-        ExporterAddress address,
-        ExporterConfig config,
-        ExporterDocument? exporter,
-        AdminSession session,
-        Action<IEnumerable<Check>> add,
-        CancellationToken ct
-    )
+    /// <param name="maxInterval">The longest scrape interval that the rules work with.</param>
+    public async Task RunAsync(CheckList checks, TimeSpan maxInterval)
     {
-        using var http = address.Connect(Timeout, maxBytes: 256 << 20);
-        try
+        var (targets, hasSeries) = await AwaitTargetsAsync(maxInterval);
+        var target = CheckTargets(targets, hasSeries);
+        checks.Add(target);
+        if (target.Result != Check.Grade.Failed)
         {
-            return await new PrometheusChecks(http, config, ct).RunAsync(exporter, session, add);
+            checks.Add(await CheckLabelsAsync(hasTargets: targets is [_, ..]));
         }
-        catch (Exception e) when (DescribeFailure(address, e) is { } reason)
+        if (targets is [_, ..])
         {
-            add([
-                Check.Fail(
-                    "prometheus",
-                    $"{address.Url}: {reason}",
-                    e is HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden }
-                        ? "give --prometheus.username and --prometheus.password-file"
-                        : "start it, or correct --prometheus=URL"
-                ),
-            ]);
-            return null;
+            checks.Add(CheckInterval(targets, maxInterval), CheckLabelLimit(await store.GetConfigAsync(ct), targets));
         }
     }
 
-    private static string? DescribeFailure(ExporterAddress address, Exception e) =>
-        e switch
-        {
-            HttpRequestException { StatusCode: { } status } => $"HTTP {(int)status}",
-            JsonException or InvalidOperationException or UriFormatException => "this is not the API of Prometheus",
-            _ => address.DescribeFailure(e, Timeout, "--prometheus.ca-file"),
-        };
-
-    private async Task<AlertSetup> RunAsync(
-        ExporterDocument? exporter,
-        AdminSession session,
-        Action<IEnumerable<Check>> add
-    )
-    {
-        var rules = (await ListAsync("rules?type=alert", "groups"))
-            .SelectMany(group => Items(group["rules"]))
-            .Where(rule => $"{rule["name"]}".StartsWith(DirectRules.Prefix, StringComparison.Ordinal))
-            .ToList();
-        var isClassic = rules.Exists(rule => $"{rule["name"]}" is "ClustermgrQuorumLost" or "ClustermgrMemberDown");
-        var maxInterval = TimeSpan.FromSeconds(isClassic ? 30 : 60);
-        var targets = await AwaitTargetsAsync(maxInterval, session);
-        add([CheckTargets(targets)]);
-        add(targets.Exists(target => $"{target["health"]}" == "up") ? [await CheckLabelsAsync()] : []);
-        add(targets.Count > 0 ? [CheckInterval(targets, maxInterval)] : []);
-        add([CheckRules(rules, isClassic, exporter?.RulesVersion ?? DirectRules.LoadShipped().Version)]);
-
-        // The URLs end with api/v2/alerts.
-        var alertmanagers = (await ListAsync("alertmanagers", "activeAlertmanagers")).ConvertAll(entry => new Uri(
-            new Uri($"{entry["url"]}"),
-            "../../"
-        ));
-        add(
-            alertmanagers.Count > 0
-                ? []
-                :
-                [
-                    Check.Fail(
-                        "alertmanager",
-                        "Prometheus sends alerts to none",
-                        "add yours to alerting.alertmanagers in prometheus.yml"
-                    ),
-                ]
-        );
-        var settings = YamlTree.Parse($"{(await GetAsync("status/config"))["yaml"]}", new(""), isRules: true);
-        var external = (settings?.Find("global")?.Find("external_labels")?.Entries ?? []).ToDictionary(
-            label => label.Key.Text,
-            label => label.Value.Text
-        );
-        var pages = rules.FindAll(rule => config.PageSeverities.Contains($"{rule["labels"]?["severity"]}"));
-        return new(
-            pages.ConvertAll(rule =>
-                AlertSetup.GetLabels(
-                    $"{rule["name"]}",
-                    rule["labels"]!
-                        .AsObject()
-                        .ToDictionary(label => label.Key, label => $"{label.Value}")
-                        .Concat(external)
-                )
-            ),
-            alertmanagers,
-            !AlertSetup.ReplacesLinks(external)
-                && (
-                    pages.Count == 0
-                    || pages.Exists(rule =>
-                        $"{rule["annotations"]}".Contains("clustermgr:url", StringComparison.Ordinal)
-                    )
-                )
-        );
-    }
-
-    /// <summary>Waits for the first scrape of a job that has just been added.</summary>
-    private async Task<List<JsonNode>> AwaitTargetsAsync(TimeSpan maxInterval, AdminSession session)
+    /// <summary>Finds the exporter's targets, and waits for the first scrape of a job that has just been
+    /// added.</summary>
+    private async Task<(List<JsonNode>? Targets, bool HasSeries)> AwaitTargetsAsync(TimeSpan maxInterval)
     {
         var began = session.Time.GetTimestamp();
         for (var round = 0; ; round++)
         {
-            var jobs = (await QueryAsync("last_over_time(clustermgr_exporter_build_info[1h])"))
-                .Select(series => $"{series["job"]}")
-                .ToHashSet();
-            var targets = (await ListAsync("targets?state=active", "activeTargets")).FindAll(target =>
-                $"{target["labels"]?["job"]}" is var job
-                && (
-                    jobs.Count > 0
-                        ? jobs.Contains(job)
-                        : job.Contains("clustermgr", StringComparison.Ordinal)
-                            || $"{target["scrapeUrl"]}".Contains(":19998/", StringComparison.Ordinal)
-                )
-            );
+            var known = await store.QueryAsync("last_over_time(clustermgr_exporter_build_info[1h])", ct);
+            var all = await store.GetTargetsAsync(ct);
+            if (known is null && all is null)
+            {
+                throw store.NotPrometheus();
+            }
+            var targets = all is null ? null : SelectOwn(all, known ?? []);
             var patience =
-                targets.Count == 0 ? DiscoveryTime
-                : targets.Exists(target => $"{target["health"]}" == "unknown" && GetInterval(target) <= maxInterval)
+                targets is [] && known is not [_, ..] ? DiscoveryTime
+                : targets?.Exists(target => $"{target["health"]}" == "unknown" && !(GetInterval(target) > maxInterval))
+                    is true
                     ? DiscoveryTime + maxInterval
                 : TimeSpan.Zero;
             if (session.Time.GetElapsedTime(began) >= patience)
             {
-                return targets;
+                return (targets, known is [_, ..]);
             }
             if (round == 0)
             {
@@ -153,48 +76,90 @@ internal sealed class PrometheusChecks(HttpClient http, ExporterConfig config, C
         }
     }
 
-    private static Check CheckTargets(List<JsonNode> targets) =>
-        targets.Count == 0
-            ? Check.Fail(
-                "target",
+    /// <summary>A job may also scrape other applications, so its name counts only if nothing else is known.</summary>
+    private static List<JsonNode> SelectOwn(List<JsonNode> targets, List<JsonNode> known)
+    {
+        var scraped = known.Select(GetIdentity).ToHashSet();
+        var own = targets.FindAll(target =>
+            scraped.Contains(GetIdentity(target["labels"]))
+            || $"{target["scrapeUrl"]}".Contains(":19998/", StringComparison.Ordinal)
+        );
+        return own.Count + known.Count > 0
+            ? own
+            : targets.FindAll(target => $"{target["labels"]?["job"]}".Contains("clustermgr", StringComparison.Ordinal));
+
+        static (string, string) GetIdentity(JsonNode? labels) => ($"{labels?["job"]}", $"{labels?["instance"]}");
+    }
+
+    private static Check CheckTargets(List<JsonNode>? targets, bool hasSeries)
+    {
+        const string Link = "target";
+        return targets switch
+        {
+            null => Check.Skip(Link, "this server lists no targets"),
+            [] when hasSeries => Check.Skip(Link, "this server has series of the exporter, but does not scrape it"),
+            [] => Check.Fail(
+                Link,
                 "Prometheus has no job for the exporter",
                 "add the scrape job and reload; with the operator, check serviceMonitorSelector"
-            )
-        : targets.Find(target => $"{target["health"]}" != "up") is { } down
-            ? Check.Fail(
-                "target",
+            ),
+            _ when targets.Find(target => $"{target["health"]}" != "up") is { } down => Check.Fail(
+                Link,
                 $"{down["scrapeUrl"]} is {down["health"]}: {down["lastError"]}".TrimEnd(':', ' '),
                 "correct the job's address, scheme or login, and open the exporter's port"
-            )
-        : Check.Ok("target", $"up: {Check.List(targets.ConvertAll(target => $"{target["scrapeUrl"]}"))}");
-
-    private static bool ReadsPages(JsonNode rule) =>
-        $"{rule["query"]}".Contains("clustermgr_page", StringComparison.Ordinal);
+            ),
+            _ => Check.Ok(Link, $"up: {Check.List(targets.ConvertAll(target => $"{target["scrapeUrl"]}"))}"),
+        };
+    }
 
     private static TimeSpan? GetInterval(JsonNode target) => DurationText.ParseUnbounded($"{target["scrapeInterval"]}");
 
-    private static Check CheckInterval(List<JsonNode> targets, TimeSpan most)
+    private static Check CheckInterval(List<JsonNode> targets, TimeSpan most) =>
+        targets.Max(GetInterval) is not { } slowest ? Check.Skip("interval", "this server does not report it")
+        : slowest <= most ? Check.Ok("interval", $"scraped every {DurationText.Format(slowest)}")
+        : Check.Fail(
+            "interval",
+            $"scraped every {DurationText.Format(slowest)}; the rules need {DurationText.Format(most)} or less",
+            "set scrape_interval: 15s for the job"
+        );
+
+    /// <summary>Long labels appear only during an incident, and then fail the whole scrape.</summary>
+    private static Check CheckLabelLimit(YamlNode? settings, List<JsonNode> targets)
     {
-        var slowest = targets.MaxBy(GetInterval)!;
-        var detail = $"scraped every {slowest["scrapeInterval"]}";
-        return GetInterval(slowest) <= most
-            ? Check.Ok("interval", detail)
-            : Check.Fail(
-                "interval",
-                $"{detail}; the rules need {DurationText.Format(most)} or less",
-                "set scrape_interval: 15s for the job"
-            );
+        const string Link = "label-limit";
+        const string Key = "label_value_length_limit";
+        if (settings is null)
+        {
+            return Check.Skip(Link, "this server does not show its configuration");
+        }
+        var jobs = targets.Select(target => $"{target["scrapePool"]}").ToHashSet();
+        var lowest = (settings.Find("scrape_configs")?.Items ?? [])
+            .Where(job => jobs.Contains(job.Find("job_name")?.Text ?? ""))
+            .Select(job => (job.Find(Key) ?? settings.Find("global")?.Find(Key))?.Text)
+            .Min(text => int.TryParse(text, out var limit) && limit > 0 ? limit : (int?)null);
+        return lowest < Incident.MaxDescription
+            ? Check.Fail(
+                Link,
+                $"{Key} is {lowest}, so the scrape fails during an incident",
+                $"set it to {Incident.MaxDescription} or more for this job"
+            )
+            : Check.Ok(Link, lowest is null ? "none" : $"{lowest} bytes");
     }
 
-    private async Task<Check> CheckLabelsAsync()
+    /// <param name="hasTargets">Whether this server scrapes the exporter itself.</param>
+    private async Task<Check> CheckLabelsAsync(bool hasTargets)
     {
         const string Link = "labels";
-        if (
-            await QueryAsync(
-                """count(clustermgr_up{exported_cluster!=""} or clustermgr_poll_outcome{exported_endpoint!=""})"""
-            )
-            is [_, ..]
-        )
+        const string Clash =
+            """count(clustermgr_up{exported_cluster!=""} or clustermgr_poll_outcome{exported_endpoint!=""})""";
+        const string Intact =
+            """count by (cluster) (clustermgr_page{page!=""} """
+            + """and on (cluster) clustermgr_up{member!=""} or clustermgr_up == 0)""";
+        if (await store.QueryAsync(Intact, ct) is not { } intact)
+        {
+            return Check.Skip(Link, "this server answers no queries", "give the central server as --prometheus=URL");
+        }
+        if (await store.QueryAsync(Clash, ct) is [_, ..])
         {
             return Check.Fail(
                 Link,
@@ -202,69 +167,24 @@ internal sealed class PrometheusChecks(HttpClient http, ExporterConfig config, C
                 "set honor_labels: true for the job"
             );
         }
-        var intact = await QueryAsync(
-            """count by (cluster) (clustermgr_page{page!=""} """
-                + """and on (cluster) clustermgr_up{member!=""} or clustermgr_up == 0)"""
-        );
         var missing = config
             .Clusters.Select(cluster => cluster.Name)
             .Except(intact.Select(series => $"{series["cluster"]}"))
             .ToList();
-        return missing.Count == 0
-            ? Check.Ok(Link, "the series arrive with their labels")
-            : Check.Fail(
+        if (missing.Count > 0)
+        {
+            return Check.Fail(
                 Link,
                 $"series or labels of {Check.List(missing)} are missing",
-                "scrape the exporter that watches it, and check metric_relabel_configs"
+                $"scrape the exporter that watches it, and check {(hasTargets ? "metric" : "write")}_relabel_configs"
             );
+        }
+        return await store.QueryAsync("count(clustermgr_command_info)", ct) is []
+            ? Check.Fail(
+                Link,
+                "the series that end in _info are missing, so pages have no cause and no advice",
+                "keep clustermgr_.* in metric_relabel_configs"
+            )
+            : Check.Ok(Link, "the series arrive with their labels");
     }
-
-    private Check CheckRules(List<JsonNode> rules, bool isClassic, double? version)
-    {
-        const string Link = "rules";
-        var sets = rules.Count(rule => $"{rule["name"]}" == "ClustermgrExporterAbsent");
-        var outdated = rules.Find(rule => $"{rule["name"]}" == "ClustermgrRulesOutdated");
-        var loaded = $"{outdated?["query"]}".Split(' ')[^1];
-        var profile = isClassic ? "classic" : "compact";
-        return rules.Count == 0
-                ? Check.Fail(
-                    Link,
-                    "none is loaded, so nothing can page",
-                    $"{PrintRules}; with the operator, check ruleSelector"
-                )
-            : sets > 1 ? Check.Fail(Link, $"{sets} sets are loaded", PrintRules)
-            : rules.Find(rule => $"{rule["health"]}" == "err") is { } broken
-                ? Check.Fail(Link, $"{broken["name"]} fails: {broken["lastError"]}", PrintRules)
-            : outdated is null && !rules.Exists(ReadsPages)
-                ? Check.Fail(Link, "they are from an older release", PrintRules)
-            : outdated is null
-                ? Check.Warn(
-                    Link,
-                    "their version is unknown: RulesOutdated was dropped, or the file is cut off",
-                    PrintRules
-                )
-            : loaded != $"{version}"
-                ? Check.Fail(Link, $"version {loaded} is loaded, and the exporter has version {version}", PrintRules)
-            : DirectRules.Load(config, out _).IsCompact == isClassic
-                ? Check.Warn(
-                    Link,
-                    $"{profile}, but the status page and rehearse use other alert names and severities",
-                    "set rules_file to the file that Prometheus loads"
-                )
-            : Check.Ok(Link, $"{profile}, version {loaded}");
-    }
-
-    private async Task<List<JsonNode>> QueryAsync(string query) =>
-        [
-            .. (await ListAsync($"query?query={Uri.EscapeDataString(query)}", "result"))
-                .Select(series => series["metric"])
-                .OfType<JsonNode>(),
-        ];
-
-    private async Task<List<JsonNode>> ListAsync(string path, string list) => Items((await GetAsync(path))[list]);
-
-    private async Task<JsonNode> GetAsync(string path) =>
-        JsonNode.Parse(await http.GetByteArrayAsync($"api/v1/{path}", ct))?["data"] ?? throw new JsonException();
-
-    private static List<JsonNode> Items(JsonNode? list) => [.. (list?.AsArray() ?? []).OfType<JsonNode>()];
 }

@@ -75,6 +75,10 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         return (answer, names);
     }
 
+    /// <summary>Reads the groups with a matching alert, including silenced and inhibited ones.</summary>
+    public Task<AlertDelivery> ReadGroupsAsync(string filter, Action<JsonElement> read, CancellationToken ct) =>
+        ReadJsonAsync(stop => _api.GetGroupsAsync(filter, stop), read, ct);
+
     public Task<AlertDelivery> ReadStatusAsync(Action<JsonElement> read, CancellationToken ct) =>
         ReadJsonAsync(_api.GetStatusAsync, read, ct);
 

@@ -2,6 +2,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
+using Clustermgr.Sources;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Documents;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
@@ -10,6 +11,10 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class PageFamilies
 {
+    public const string TestTitle = "Test page: nothing is broken";
+
+    private const string TestAdvice = "Somebody is testing the path to the pager. The page resolves after 5 minutes.";
+
     private const string Labels = "page subject host disk_id";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
@@ -30,6 +35,10 @@ internal static class PageFamilies
                 foreach (var key in analysis.Paging.Clear)
                 {
                     lines.Add(false, GetLabels(key));
+                }
+                if (analysis.Snapshot.TestPage is { } test)
+                {
+                    lines.Add(test.GetVote(analysis.Snapshot.At), TestPage.Name, test.Subject, "", "");
                 }
             }
         ),
@@ -63,6 +72,10 @@ internal static class PageFamilies
                                 .FirstOrDefault("status"),
                         ]
                     );
+                }
+                if (analysis.Snapshot.TestPage is { } test && test.GetVote(analysis.Snapshot.At) is true)
+                {
+                    lines.Add(true, TestPage.Name, test.Subject, "", "", "", TestTitle, TestAdvice, "status");
                 }
             }
         ),

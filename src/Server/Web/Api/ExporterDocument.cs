@@ -14,7 +14,8 @@ internal sealed record ExporterDocument(
     bool UrlIsLocal,
     bool Sharded,
     bool HasStorage,
-    string? StorageProblem
+    string? StorageProblem,
+    string? StoragePath = null
 )
 {
     public const string Path = "/api/v1/exporter";
@@ -29,6 +30,7 @@ internal sealed record ExporterDocument(
                 : Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is not null,
             telemetry.Config.Share is not null,
             options.StoragePath is not null,
-            telemetry.FindProblems().FirstOrDefault(found => found.Problem == "storage").Reason
+            telemetry.FindProblems().FirstOrDefault(found => found.Problem == "storage").Reason,
+            options.StoragePath is { } storage ? System.IO.Path.GetFullPath(storage) : null
         );
 }

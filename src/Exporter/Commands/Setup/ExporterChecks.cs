@@ -1,0 +1,86 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Clustermgr.Admin;
+using Clustermgr.Client;
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Commands.Status;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Web;
+using ClustermgrExporter.Web.Api;
+
+namespace ClustermgrExporter.Commands.Setup;
+
+/// <summary>Checks that the running exporter polls what the configuration names.</summary>
+internal static class ExporterChecks
+{
+    private const string Link = "exporter";
+
+    private const string Reload = "reload or restart it with this configuration, and read its log";
+
+    public static ExporterClient Connect(ExporterAddress exporter, AdminSession session) =>
+        new(exporter, TimeSpan.FromSeconds(10), session.CreateExporterTransport?.Invoke());
+
+    public static Check Fail(ExporterException e) =>
+        Check.Fail(Link, e.Message, "start this version of the exporter, or name it with --exporter=URL");
+
+    /// <param name="reports">What this command has read from the clusters itself.</param>
+    /// <returns>Null if the exporter cannot be read.</returns>
+    public static async Task<ExporterDocument?> RunAsync(
+        ExporterAddress exporter,
+        List<StatusReport> reports,
+        CheckList checks,
+        AdminSession session,
+        CancellationToken ct
+    )
+    {
+        using var client = Connect(exporter, session);
+        try
+        {
+            var status = await client.GetExporterAsync(ct);
+            var watched = (await client.GetClustersAsync(withReports: false, ct)).Clusters;
+            var difference = reports
+                .Select(report => Compare(report.Analysis.Snapshot, watched, status.Sharded))
+                .FirstOrDefault(found => found is not null);
+            checks.Add(
+                difference is null
+                    ? Check.Ok(Link, $"version {status.Version} at {exporter.Url}")
+                    : Check.Fail(Link, difference, Reload),
+                status.StorageProblem is { } problem
+                        ? Check.Fail("storage", problem, "let the exporter write to --storage.path")
+                    : status.HasStorage ? Check.Ok("storage", "writable")
+                    : Check.Warn(
+                        "storage",
+                        "none: a restart loses the history, and can miss a failed disk",
+                        "start the exporter with --storage.path=DIR"
+                    )
+            );
+            return status;
+        }
+        catch (ExporterException e)
+        {
+            checks.Add(Fail(e));
+            return null;
+        }
+    }
+
+    /// <summary>Returns how the exporter's view of a cluster differs from this command's; null if it does not.</summary>
+    private static string? Compare(ClusterSnapshot own, ApiListedCluster[] watched, bool isSharded)
+    {
+        var up = own.Members.Count(member => member.Up);
+        return watched.FirstOrDefault(cluster => cluster.Name == own.Cluster) switch
+        {
+            null => isSharded ? null : $"it does not watch {own.Cluster}",
+            { PolledOnce: false } or { Sidecar: true, MembersUp: > 0 } => null,
+            { MembersUp: { } reached, MemberNames: { } names } when reached < up =>
+                $"it reads only {reached} of {up} members of {own.Cluster}, and polls {Check.List(names)}",
+            _ => null,
+        };
+    }
+}

@@ -1,0 +1,152 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Clustermgr.Admin;
+using Clustermgr.Client;
+using Clustermgr.Collection;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Documents;
+using ClustermgrExporter.Web;
+using ClustermgrExporter.Web.Api;
+
+namespace ClustermgrExporter.Commands.Setup;
+
+/// <summary>Checks that the rule engine has our rules, and reaches an Alertmanager.</summary>
+/// <param name="rules">Our alerting rules; null if the server evaluates none.</param>
+internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<JsonNode>? rules, CancellationToken ct)
+{
+    public const string PrintRules = "load one file, from clustermgr-exporter rules --profile=compact, in rule_files";
+
+    private const string FixNotifications = "correct the address, scheme and login under alerting in prometheus.yml";
+
+    public bool IsClassic =>
+        rules?.Exists(rule => $"{rule["name"]}" is "ClustermgrQuorumLost" or "ClustermgrMemberDown") is true;
+
+    /// <param name="version">The version of the rules that the running exporter ships.</param>
+    /// <returns>Null if the server evaluates no rules.</returns>
+    public async Task<AlertSetup?> RunAsync(CheckList checks, ExporterConfig config, double? version)
+    {
+        if (rules is null)
+        {
+            checks.Add(
+                Check.Skip("rules", "this server evaluates none", "name the one that does with --rule-engine=URL")
+            );
+            return null;
+        }
+        checks.Add(CheckRules(rules, config, version));
+        var alertmanagers = await engine.GetAlertmanagersAsync(ct);
+        checks.Add(
+            alertmanagers is []
+                ? Check.Fail(
+                    "alertmanager",
+                    "Prometheus sends alerts to none",
+                    "add yours to alerting.alertmanagers in prometheus.yml"
+                )
+                : await CheckNotificationsAsync()
+        );
+        var external = (
+            (await engine.GetConfigAsync(ct))?.Find("global")?.Find("external_labels")?.Entries ?? []
+        ).ToDictionary(label => label.Key.Text, label => label.Value.Text);
+        var pages = rules.FindAll(rule => config.PageSeverities.Contains($"{rule["labels"]?["severity"]}"));
+        return new(
+            pages.ConvertAll(rule =>
+                AlertSetup.GetLabels(
+                    $"{rule["name"]}",
+                    rule["labels"]!
+                        .AsObject()
+                        .ToDictionary(label => label.Key, label => $"{label.Value}")
+                        .Concat(external),
+                    IsClassic
+                )
+            ),
+            alertmanagers ?? [],
+            !AlertSetup.ReplacesLinks(external)
+                && (
+                    pages.Count == 0
+                    || pages.Exists(rule =>
+                        $"{rule["annotations"]}".Contains("clustermgr:url", StringComparison.Ordinal)
+                    )
+                )
+        );
+    }
+
+    /// <summary>The counters run since the engine started, so some errors among many attempts may be old.</summary>
+    private async Task<Check> CheckNotificationsAsync()
+    {
+        const string Link = "notifications";
+        var counters = Counter()
+            .Matches(await engine.GetMetricsAsync(ct) ?? "")
+            .GroupBy(line => line.Groups["url"].Value)
+            .Select(same => (Url: same.Key, Errors: Sum(same, isError: true), Attempts: Sum(same, isError: false)))
+            .Where(counter => counter.Attempts + counter.Errors > 0)
+            .ToList();
+        if (counters.Count == 0)
+        {
+            return Check.Skip(Link, "the rule engine reports none so far");
+        }
+        var (url, errors, attempts) = counters.MaxBy(counter => counter.Errors / Math.Max(counter.Attempts, 1));
+        if (errors == 0)
+        {
+            return Check.Ok(Link, "none has failed");
+        }
+        var recent = $"increase(prometheus_notifications_errors_total{{alertmanager=\"{url}\"}}[10m]) > 0";
+        return errors >= attempts || await engine.QueryAsync(recent, ct) is [_, ..]
+            ? Check.Fail(Link, $"the rule engine cannot send alerts to {url}", FixNotifications)
+            : Check.Warn(Link, $"{errors} to {url} have failed since the start", "send a test page");
+
+        static double Sum(IEnumerable<Match> lines, bool isError) =>
+            lines
+                .Where(line => line.Groups["error"].Success == isError)
+                .Sum(line => double.Parse(line.Groups["value"].Value, CultureInfo.InvariantCulture));
+    }
+
+    private Check CheckRules(List<JsonNode> loaded, ExporterConfig config, double? version)
+    {
+        const string Link = "rules";
+        var sets = loaded.Count(rule => $"{rule["name"]}" == "ClustermgrExporterAbsent");
+        var outdated = loaded.Find(rule => $"{rule["name"]}" == "ClustermgrRulesOutdated");
+        var found = $"{outdated?["query"]}".Trim().Split(' ')[^1];
+        var profile = IsClassic ? "classic" : "compact";
+        return loaded.Count == 0
+                ? Check.Fail(
+                    Link,
+                    "none is loaded, so nothing can page",
+                    $"{PrintRules}; with the operator, check ruleSelector"
+                )
+            : sets > 1 ? Check.Fail(Link, $"{sets} sets are loaded", PrintRules)
+            : loaded.Find(rule => $"{rule["health"]}" == "err") is { } broken
+                ? Check.Fail(Link, $"{broken["name"]} fails: {broken["lastError"]}", PrintRules)
+            : outdated is null
+            && !loaded.Exists(rule => $"{rule["query"]}".Contains("clustermgr_page", StringComparison.Ordinal))
+                ? Check.Fail(Link, "they are from an older release", PrintRules)
+            : outdated is null
+                ? Check.Warn(
+                    Link,
+                    "their version is unknown: RulesOutdated was dropped, or the file is cut off",
+                    PrintRules
+                )
+            : found != $"{version}"
+                ? Check.Fail(Link, $"version {found} is loaded, and the exporter has version {version}", PrintRules)
+            : DirectRules.Load(config, out _).IsCompact == IsClassic
+                ? Check.Warn(
+                    Link,
+                    $"{profile}, but the status page and rehearse use other alert names and severities",
+                    "set rules_file to the file that Prometheus loads"
+                )
+            : Check.Ok(Link, $"{profile}, version {found}");
+    }
+
+    /// <summary>The attempts and errors for each Alertmanager, in the metrics of Prometheus and of vmalert.</summary>
+    [GeneratedRegex(
+        "^(prometheus_notifications_latency_seconds_count|vmalert_alerts_sent_total"
+            + "|(?<error>prometheus_notifications_errors_total|vmalert_alerts_send_errors_total))"
+            + """\{\w+="(?<url>[^"\\]*)"\} (?<value>[0-9.e+]+)$""",
+        RegexOptions.Multiline
+    )]
+    private static partial Regex Counter();
+}
