@@ -19,8 +19,8 @@ groups:
     annotations:
       runbook_url: &runbook '{{ or $externalLabels.docs_url (printf "(clustermgr_exporter_url_info or on (job, instance) clustermgr:url) and on (job, instance) clustermgr_up{cluster=%q} or on () clustermgr:url or vector(0)" $labels.cluster | query | first | label "url") }}/runbooks.md?cluster={{ $labels.cluster | urlquery }}#clustermgr{{ or $labels.ticket $labels.alertname $labels.page | reReplaceAll "^Clustermgr|_" "" | toLower }}'
       dashboard_url: &dashboard '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}{{ else }}{{ with printf "(clustermgr_exporter_url_info or on (job, instance) clustermgr:url) and on (job, instance) clustermgr_up{cluster=%q}" $labels.cluster | query }}{{ . | first | label "url" }}/?cluster={{ $labels.cluster | urlquery }}{{ end }}{{ end }}'
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}the quorum is lost, or there is no steady leader{{ end }}'
-      description: &advice '{{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ with . | sortByLabel "title" | first }}{{ label "title" . }}. {{ label "advice" . }}{{ end }}{{ else }}The status page and the runbook say what to do. If no exporter is running, this page is held until one sees the recovery.{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}the quorum is lost, or there is no steady leader{{ end }}'
+      description: &advice '{{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ with . | sortByLabel "title" | first }}{{ label "title" . }}. {{ label "advice" . }}{{ end }}{{ else }}The status page and the runbook say what to do. While no exporter can confirm this page, it is held: see "A page that is held" in alerting.md.{{ end }}'
       command: &command '{{ $calls := printf "clustermgr_command_info{cluster=%q}" $labels.cluster | query | sortByLabel "program" }}{{ with $calls }}{{ . | first | label "program" }}{{ else }}clustermgr-exporter{{ end }} {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "command" }}{{ else }}status{{ end }} {{ with $calls }}{{ . | first | label "flags" }}{{ else }}--cluster={{ $labels.cluster }}{{ end }}'
 
   - alert: ClustermgrMemberFault
@@ -31,7 +31,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}a member is faulty: {{ or $labels.subject "" }}{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}a member is faulty: {{ or $labels.subject "" }}{{ end }}'
       description: *advice
       command: *command
 
@@ -43,7 +43,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}blobnodes are down: {{ or $labels.subject "" }}{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}blobnodes are down: {{ or $labels.subject "" }}{{ end }}'
       description: *advice
       command: *command
 
@@ -55,7 +55,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}some clients fail: {{ or $labels.subject "" }}{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}some clients fail: {{ or $labels.subject "" }}{{ end }}'
       description: *advice
       command: *command
 
@@ -67,7 +67,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}no client can write, or none can read{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}no client can write, or none can read{{ end }}'
       description: *advice
       command: *command
 
@@ -79,7 +79,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}a disk is hung: {{ or $labels.subject "" }}{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}a disk is hung: {{ or $labels.subject "" }}{{ end }}'
       description: *advice
       command: *command
 
@@ -91,7 +91,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}a disk has failed: {{ or $labels.subject "" }}{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}a disk has failed: {{ or $labels.subject "" }}{{ end }}'
       description: *advice
       command: *command
 
@@ -103,7 +103,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}data is at risk: {{ or $labels.subject "" }}{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}data is at risk: {{ or $labels.subject "" }}{{ end }}'
       description: *advice
       command: *command
 
@@ -115,7 +115,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}disk repair is blocked: {{ or $labels.subject "" }}{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}disk repair is blocked: {{ or $labels.subject "" }}{{ end }}'
       description: *advice
       command: *command
 
@@ -127,7 +127,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}no space is left for writes{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}no space is left for writes{{ end }}'
       description: *advice
       command: *command
 
@@ -139,7 +139,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}the exporter cannot read the members{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}the exporter cannot read the members{{ end }}'
       description: *advice
       command: *command
 
@@ -152,7 +152,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}test page {{ or $labels.subject "" }}, nothing is broken{{ end }}'
+      summary: '{{ $labels.cluster }}: {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "title" }}{{ else }}{{ if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})" $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}test page {{ or $labels.subject "" }}, nothing is broken{{ end }}'
       description: *advice
       command: *command
 

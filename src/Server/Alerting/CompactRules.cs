@@ -13,9 +13,10 @@ internal static class CompactRules
     [
         TicketAlert,
         "cluster:clustermgr_retired:bool",
-        "cubefs_cluster:clustermgr_watched:bool",
-        "cubefs_cluster:clustermgr_unwatched:bool",
-        "cubefs_cluster:clustermgr_unwatched:count",
+        // A site may still have a rules file that records these under the label cluster.
+        .. from level in (string[])["cubefs_cluster", "cluster"]
+        from name in (string[])["watched:bool", "unwatched:bool", "unwatched:count"]
+        select $"{level}:clustermgr_{name}",
     ];
 
     public static string ReadText() => Assets.ReadText(File);

@@ -4,8 +4,8 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// needs.</summary>
 public sealed partial class CoverageTests
 {
-    /// <summary>Alerts that have no threshold, and so need no near-miss incident.</summary>
-    private static readonly string[] WithoutLimit = [Rules.Watchdog];
+    /// <summary>Alerts that no incident raises. CompactRulesTests raises the test page.</summary>
+    private static readonly string[] WithoutLimit = [Rules.Watchdog, "TestPage"];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 

@@ -15,7 +15,7 @@ internal sealed class BinaryExpression(
     public override bool IsScalar { get; } = left.IsScalar && right.IsScalar;
 
     public override bool KeepsCluster =>
-        base.KeepsCluster && (left.IsScalar || right.IsScalar || matching.By.Keeps("cluster"));
+        base.KeepsCluster && (left.IsScalar || right.IsScalar || ClusterLabels.Any(matching.By.Keeps));
 
     public override IEnumerable<Expression> Parts => [left, right];
 

@@ -22,4 +22,7 @@ internal abstract class Expression
         throw new InvalidOperationException("a number is not a vector");
 
     public IEnumerable<Expression> All() => Parts.SelectMany(part => part.All()).Prepend(this);
+
+    /// <summary>The labels that name a cluster. The compact rules copy the first to the second.</summary>
+    protected static ImmutableArray<string> ClusterLabels { get; } = ["cluster", "cubefs_cluster"];
 }

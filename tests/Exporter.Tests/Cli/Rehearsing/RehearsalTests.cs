@@ -16,7 +16,10 @@ public sealed class RehearsalTests
         {
             while (await connection.RequestAsync() is { } head)
             {
-                bodies.Enqueue(await connection.BodyAsync(head));
+                if (head.StartsWith("POST", StringComparison.Ordinal))
+                {
+                    bodies.Enqueue(await connection.BodyAsync(head));
+                }
                 await connection.SendAsync(RawServer.Response(status, ""));
             }
         });
