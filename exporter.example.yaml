@@ -11,8 +11,9 @@ clusters:
 #   clustermgr-exporter --config.file=exporter.yaml                    runs the exporter
 #
 # Optional settings are commented out with a # in the first column; remove it to use the setting. Durations are whole
-# numbers with units, such as 500ms, 5s or 1m30s, from 100ms to 1h. Relative paths are resolved from the directory of
-# this file. An unknown key is an error. All errors are reported together, each with its line number.
+# numbers with units, such as 500ms, 5s or 1m30s, from 100ms to 1h (volume_scan_interval: 24h).
+# Relative paths are resolved from the directory of this file. An unknown key is an error. All errors are reported
+# together, each with its line number.
 
   # In members, a DNS name expands to one member per address (dns+http://clustermgr.prod.svc:9998) or per SRV record
   # (dns+srv+http://_clustermgr._tcp.prod.svc), and is resolved again while the exporter runs.

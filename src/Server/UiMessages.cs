@@ -236,7 +236,7 @@ internal static class UiMessages
     // Cluster health summaries and notices
     public static Message Undetermined(Message reason) => Of($"cannot tell, {reason}");
 
-    public static Message NothingWrongNow(Message pending) => Of($"nothing wrong now, {pending}");
+    public static Message NothingWrongNow(Message pending) => Of($"no incident, but {pending}");
 
     public static Message OthersUnknown(Message members) =>
         Of($"nothing wrong at the {members} polled; the others are unknown");

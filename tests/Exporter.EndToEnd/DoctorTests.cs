@@ -80,6 +80,13 @@ public sealed class DoctorTests
         ];
 
         await AssertFailsAsync(links, arguments);
+        Assert.Equal(
+            If("template", "found") != "",
+            (await ExporterProcess.RunAsync(["doctor", .. arguments], Ct)).Output.Contains(
+                "slack_configs",
+                StringComparison.Ordinal
+            )
+        );
 
         string If(string fault, string broken, string otherwise = "") =>
             faults.Split(' ').Contains(fault) ? broken : otherwise;

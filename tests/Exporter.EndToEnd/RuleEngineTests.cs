@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>The compact rules on each kind of rule engine. They use the versions on PATH.</summary>

@@ -27,11 +27,11 @@ export const Story = [
     until: [
       [
         'quorum-lost and blind page',
-        'count(count by (cluster) (ALERTS{alertstate="firing",severity="page",cluster=~"quorum-lost|blind"})) == 2',
+        'count(count by (cluster) (ALERTS{alertstate="firing",severity="critical",cluster=~"quorum-lost|blind"})) == 2',
       ],
       [
         'members that are down are tickets',
-        'count(ALERTS{alertname="ClustermgrMemberDown",alertstate="firing",cluster="quorum-lost"}) == 2',
+        'count(ALERTS{ticket="MemberDown",alertstate="firing",cluster="quorum-lost"}) == 2',
       ],
       [
         'the space runs out',
@@ -39,7 +39,7 @@ export const Story = [
       ],
       [
         'the switch of no effect is a ticket',
-        'count(ALERTS{alertname="ClustermgrTaskSwitchIneffective",alertstate="firing",cluster="repair"})',
+        'count(ALERTS{ticket="TaskSwitchIneffective",alertstate="firing",cluster="repair"})',
       ],
       ['what the lost quorum listed is stale', 'absent(clustermgr_service_instances{cluster="quorum-lost"})'],
     ],

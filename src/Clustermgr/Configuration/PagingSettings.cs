@@ -13,12 +13,12 @@ public sealed record PagingSettings
     public TimeSpan HoldDown { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The expired disks of an IDC that page, if data or writes are at risk.</summary>
-    public int ExpiredPercent { get; init; } = 10;
+    public double ExpiredPercent { get; init; } = 10;
 
     /// <summary>The failed writes or reads of clients that page.</summary>
-    public int FailingPercent { get; init; } = 5;
+    public double FailingPercent { get; init; } = 5;
 
-    public double FailingShare => FailingPercent / 100.0;
+    public double FailingShare => FailingPercent / 100;
 
     public TimeSpan GetDelay(PageTrigger trigger) =>
         Delays.TryGetValue(trigger, out var delay)

@@ -33,7 +33,7 @@ public static class Messages
 
     public static Message NoClientIn(string idcs) => Of($"No client in {idcs} can write or read");
 
-    public static Message SomeClientsCannotWriteOrRead => Of($"Some clients can neither write nor read");
+    public static Message SomeClientsCannotWriteOrRead => Of($"Some clients cannot write or read");
     public static Message SomeClientsCannotWrite => Of($"Some clients cannot write");
     public static Message SomeClientsCannotRead => Of($"Some clients cannot read");
     public static Message SomeClientsAffected => Of($"Some clients are affected");
@@ -312,6 +312,8 @@ public static class Messages
     public static Message FollowRepair(Message disk) =>
         Of($"Follow the repair of disk {disk}, and replace it when it may be pulled.");
 
+    public static Message ReplaceDisk(Message disk) => Of($"Check that disk {disk} may be pulled, and replace it.");
+
     public static Message GiveUpHost =>
         Of($"Only if a host is lost for good: set its disks broken, so that they are repaired.");
 
@@ -393,8 +395,11 @@ public static class Messages
     public static Message FixedNoneReadOnly => Of($"no member is read-only");
     public static Message FixedWrites => Of($"clients write again");
     public static Message FixedWritesAndReads => Of($"clients write and read again");
-    public static Message FixedIdcHeartbeats => Of($"its hosts send heartbeats; writes resume within 6 minutes");
-    public static Message FixedHeartbeats => Of($"the blobnodes send heartbeats; writes resume within 6 minutes");
+    public static Message FixedIdcHeartbeats => Of($"its hosts send heartbeats");
+    public static Message FixedHeartbeats => Of($"the blobnodes send heartbeats");
+
+    public static Message ThenWritesResume(Message sign) => Of($"{sign}; writes resume within 6 minutes");
+
     public static Message FixedProxyAnswers => Of($"a proxy in that IDC responds");
     public static Message FixedDeletions => Of($"deletions work");
     public static Message FixedShards => Of($"the blobnode fails no more shard requests than its peers");

@@ -88,6 +88,8 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
     public string? DescribeFailure(Exception e, TimeSpan timeout, string authorityFlag) =>
         e switch
         {
+            HttpRequestException { HttpRequestError: HttpRequestError.ConfigurationLimitExceeded } =>
+                "the response is too large",
             HttpRequestException => TextSanitizer.Clean(
                 TransportFailure
                     .FromException(e, Url.Scheme)

@@ -15,7 +15,7 @@ internal static class HistoryCommand
     {
         var id = Flag.OptionalArgument(
             "ID",
-            "Incident to print as a Markdown timeline; without one, all are listed. Example: 3fa85f64"
+            "Incident to print as a Markdown timeline, by its id or the first digits; without one, all are listed. Example: 3fa85f64"
         );
         var cluster = Flag.Text(
             "--cluster=NAME",

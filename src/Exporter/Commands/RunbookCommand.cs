@@ -22,6 +22,7 @@ internal static partial class RunbookCommand
             ["en", "zh"]
         );
         var clusters = new ClusterFlags();
+        var exporters = new ExporterFlags("Running exporter that knows a sidecar's peers (default: none)");
         return new CliCommand(
             "runbook",
             """
@@ -31,7 +32,7 @@ internal static partial class RunbookCommand
 
             Exit code: 0 printed, 2 there is no such alert.
             """,
-            [name, language, .. clusters.All],
+            [name, language, .. clusters.All, .. exporters.All],
             (values, session) =>
             {
                 var isChinese = values.Word(language) == "zh";
@@ -44,6 +45,7 @@ internal static partial class RunbookCommand
                     var hint = WordSuggestion.Hint(GetName(title), [.. entries.Value.Keys.Select(GetName)]);
                     values.Errors.Add($"there is no alert {Quoted.From(requested)}{hint}");
                 }
+                var exporter = new ExporterQuery(exporters.Read(values, null), session);
                 return async ct =>
                 {
                     if (requested.Length == 0)
@@ -54,7 +56,7 @@ internal static partial class RunbookCommand
                     var entry = AddOperations(RunbookText.GetEntries(RunbookText.Read(isChinese))[title]);
                     if (clusters.AreGiven(values))
                     {
-                        entry = await FillAsync(entry, clusters.Load(values), session, ct);
+                        entry = await FillAsync(entry, clusters.Load(values), exporter, session, ct);
                     }
                     session.Out.Write(ToPlainText(entry));
                     return ExitCodes.Done;
@@ -81,6 +83,7 @@ internal static partial class RunbookCommand
     private static async Task<string> FillAsync(
         string entry,
         ConfigResult loaded,
+        ExporterQuery exporter,
         AdminSession session,
         CancellationToken ct
     )
@@ -93,6 +96,10 @@ internal static partial class RunbookCommand
         {
             session.WriteError($"the commands name no cluster: {loaded.Errors.FirstOrDefault() ?? "choose one"}");
             return entry;
+        }
+        if (cluster.Sidecar && await exporter.AskAsync(cluster, ct) is { Members.Length: > 1 } known)
+        {
+            cluster = cluster with { Members = known.Members, Sidecar = false };
         }
         using var view = new ClusterView(cluster, config, session);
         var filler = new RunbookFiller(await view.PollAsync(ct), cluster, "");

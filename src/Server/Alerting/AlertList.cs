@@ -9,4 +9,6 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
     /// <summary>Whether the result comes from a single poll, so it is unknown how long alerts have been
     /// pending.</summary>
     public bool IsOneOffCheck { get; init; }
+
+    public bool AreRulesBuiltIn { get; init; }
 }

@@ -41,6 +41,9 @@ internal sealed record AlertRules
 
     public bool IsCompact { get; init; }
 
+    /// <summary>Whether the configuration names no rules file.</summary>
+    public bool AreBuiltIn { get; init; }
+
     public ImmutableArray<string> PageSeverities { get; init; } = ["page"];
 
     /// <summary>Why built-in alerts of the rules file had to be skipped; empty if none were skipped.</summary>
@@ -107,7 +110,12 @@ internal sealed record AlertRules
     public double MaxLookbackSeconds => _lookbackSeconds.Values.DefaultIfEmpty().Max() + MinLookbackSeconds;
 
     public AlertRules Where(Func<Rule, bool> predicate) =>
-        new(All.Where(predicate)) { PageSeverities = PageSeverities, Failure = Failure };
+        new(All.Where(predicate))
+        {
+            PageSeverities = PageSeverities,
+            Failure = Failure,
+            AreBuiltIn = AreBuiltIn,
+        };
 
     public Severity GetSeverity(string severity) => PageSeverities.Contains(severity) ? Severity.Page : Severity.Ticket;
 

@@ -160,7 +160,10 @@ internal sealed class ClusterRuleEvaluator(
             // A custom rules file may define a ticket and a page with the same name; keep the more severe alert.
             [.. (Shown = [.. GetAlerts(alerts, at, wall)]).DistinctBy(alert => (alert.Name, alert.Key))],
             Failures.Select(failure => $"{failure.Key}: {failure.Value}").FirstOrDefault(Rules.Failure)
-        );
+        )
+        {
+            AreRulesBuiltIn = Rules.AreBuiltIn,
+        };
 
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         alerts

@@ -44,7 +44,7 @@ internal static class DirectRules
         var problems = new ConfigProblems(config.Rules?.Path ?? "");
         var rules = config.Rules is { } site ? CustomRules.Parse(site.Text, problems) : LoadShipped();
         skipped = problems.ToResult(null).Warnings.Length;
-        return rules with { PageSeverities = config.PageSeverities };
+        return rules with { PageSeverities = config.PageSeverities, AreBuiltIn = config.Rules is null };
     }
 
     public static string ReadShippedText() => Assets.ReadText(ShippedFile);

@@ -25,15 +25,20 @@ internal static class ConfigLoader
         var problems = new ConfigProblems(path);
         var advice =
             file.Problem == FileText.Denied
-                // systemd sets INVOCATION_ID for a service, which should get access through its group, not through
-                // sudo.
-                ? environment.ContainsKey("INVOCATION_ID")
-                    ? $"let the group of the service read it: sudo chgrp {ShellText.Quote(Environment.UserName)} "
-                        + $"{ShellText.Quote(path)} && sudo chmod g+r {ShellText.Quote(path)}"
-                    : "run it with sudo"
+                ? DescribeDenial(path)
                 : "name a configuration file, exporter.example.yaml shows all keys";
         problems.Error(0, $"{file.Problem}; {advice}");
         return problems.ToResult(null);
+    }
+
+    /// <summary>A service should get access through its group, a person through sudo.</summary>
+    private static string DescribeDenial(string path)
+    {
+        var name = ShellText.Quote(path);
+        return (FileOwner.Find(path), FileOwner.OfProcess) is ({ } file, { } own)
+            ? $"it has {file}, and this program runs as {own.User}:{own.Group}. For a service, as root: "
+                + $"chgrp {own.Group} {name} && chmod g+r {name}. Otherwise run it with sudo"
+            : $"the user {Environment.UserName} may not enter its directory; run it with sudo";
     }
 
     /// <param name="name">The file name that error messages start with.</param>

@@ -174,7 +174,15 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     public TimeSpan? Duration(string key) => Parse<TimeSpan?>(key, DurationText.Parse);
 
     /// <summary>Reads a duration that may also be 0, which disables the feature.</summary>
-    public TimeSpan? DurationOrOff(string key) => Text(key) is { } text && IsZero(text) ? TimeSpan.Zero : Duration(key);
+    public TimeSpan? DurationOrOff(string key) =>
+        Parse<TimeSpan?>(
+            key,
+            static (string text, out string error) =>
+            {
+                error = "";
+                return IsZero(text) ? TimeSpan.Zero : DurationText.Parse(text, out error);
+            }
+        );
 
     public static bool IsZero(string text) => text == "0" || DurationText.ParseUnbounded(text) == TimeSpan.Zero;
 

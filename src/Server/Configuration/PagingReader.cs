@@ -1,5 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 
@@ -22,12 +23,8 @@ internal static class PagingReader
         settings = new()
         {
             HoldDown = paging.Duration("hold_down") ?? settings.HoldDown,
-            ExpiredPercent =
-                paging.Number("expired_percent", 1, 100, "must be a percentage from 1 to 100, such as 10")
-                ?? settings.ExpiredPercent,
-            FailingPercent =
-                paging.Number("failing_percent", 1, 100, "must be a percentage from 1 to 100, such as 5")
-                ?? settings.FailingPercent,
+            ExpiredPercent = paging.Parse<double?>("expired_percent", ParsePercent) ?? settings.ExpiredPercent,
+            FailingPercent = paging.Parse<double?>("failing_percent", ParsePercent) ?? settings.FailingPercent,
             Delays = delays is null ? settings.Delays : settings.Delays.AddRange(ReadDelays(delays)),
         };
         if (settings.HoldDown < MinHoldDown)
@@ -50,4 +47,13 @@ internal static class PagingReader
         let delay = delays.DurationOrOff(LabelNames.ToLabel(trigger))
         where delay is not null
         select KeyValuePair.Create(trigger, delay.Value);
+
+    private static double? ParsePercent(string text, out string error)
+    {
+        var isValid =
+            double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
+            && percent is >= 1 and <= 100;
+        error = isValid ? "" : $"{Quoted.From(text)} must be a number from 1 to 100, such as 5 or 2.5";
+        return percent;
+    }
 }

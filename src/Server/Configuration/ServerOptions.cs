@@ -30,6 +30,21 @@ internal sealed record ServerOptions(
     /// <summary>The maximum number of open connections; null to derive it from the file descriptor limit.</summary>
     public int? MaxConnections { get; init; }
 
+    /// <summary>Returns the address for commands on this machine; null if the port is not known in advance.</summary>
+    public string? GetLocalUrl(bool isTls) =>
+        Listen[0] switch
+        {
+            { SocketPath: { } path } when RoutePrefix.Length == 0 && !isTls => $"unix:{path}",
+            { Port: 0 } => ExternalUrl?.AbsoluteUri.TrimEnd('/'),
+            var tcp => $"http{(isTls ? "s" : "")}://"
+                + (
+                    tcp.EndPoints.FirstOrDefault(own =>
+                        !own.Address.Equals(IPAddress.Any) && !own.Address.Equals(IPAddress.IPv6Any)
+                    ) ?? new(IPAddress.Loopback, tcp.Port)
+                )
+                + RoutePrefix,
+        };
+
     /// <summary>Returns the base URL for links: <see cref="ExternalUrl"/>, or else the listen URL with a loopback or
     /// wildcard host replaced by the machine name.</summary>
     public Uri GetBaseUrl(Uri served) =>

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using ClustermgrExporter.Alerting;
@@ -35,14 +36,31 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     public int FiringPages => Alerts.Count(alert => alert is { Severity: Severity.Page, FiresAt: null });
 
+    /// <summary>Whether somebody is being woken. Without a rules file, the exporter's pages stand in for the built-in
+    /// alerts, except for those that compare samples over time.</summary>
+    public bool IsPaging =>
+        Evaluated is { AreRulesBuiltIn: true }
+            ? !Analysis.Paging.Open.IsEmpty
+                || Alerts.Any(alert =>
+                    alert
+                        is {
+                            FiresAt: null,
+                            Name: "WritableSpaceCritical" or "CommitWentBack" or "BlobsLost" or "TestPage"
+                        }
+                )
+            : FiringPages > 0;
+
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
     public bool IsOver =>
         Incidents.IsEmpty
         && Alerts.Where(alert => alert.FiresAt is null).ToList() is { Count: > 0 } firing
         && firing.TrueForAll(alert =>
             alert.FiredAt is not null
-            && alert.FindCondition(Analysis) is { } condition
-            && Analysis.Diagnosis.GetState(condition) == ConditionState.No
+            && (
+                alert.FindCondition(Analysis) is { } condition
+                    ? Analysis.Diagnosis.GetState(condition) == ConditionState.No
+                    : FindPage(alert) is { IsRecovered: true }
+            )
         );
 
     /// <summary>A sort key that ranks clusters by impact, then by the number of alerts; 0 if healthy. A cluster whose
@@ -78,7 +96,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
             .. Alerts.Where(alert =>
                 alert.Severity == Severity.Ticket
                 && alert.IsLongPending(Snapshot.WallClockAt)
-                && Analysis.FindIncident(alert.FindCondition(Analysis)) is null
+                && FindIncident(alert) is null
             ),
         ];
 
@@ -97,6 +115,11 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
             )
         );
 
+    /// <summary>Finds the incident of an alert, by its condition or by its page.</summary>
+    public Incident? FindIncident(Alert alert) =>
+        Analysis.FindIncident(alert.FindCondition(Analysis))
+        ?? Incidents.FirstOrDefault(incident => incident.Cause == FindPage(alert)?.Cause);
+
     /// <summary>Returns an alert's text without the incident's title and remediation, which are shown
     /// separately.</summary>
     public string GetDetail(Alert alert) =>
@@ -104,5 +127,12 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
         && Analysis.FindOwnIncident(own) is { } incident
         && alert.IncidentTitle == incident.Title
             ? Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? ""
-            : alert.Sentence;
+        : FindPage(alert) is { } page && page.Title == FindIncident(alert)?.Title ? page.Key.Subject
+        : FindPage(alert) is { } other && FindIncident(alert) is not null ? $"{other.Title}."
+        : alert.Sentence;
+
+    private Page? FindPage(Alert alert) =>
+        Analysis.Paging.Open.FirstOrDefault(page =>
+            $"{page.Key.Kind}" == alert.Name && page.Key.Subject == alert.Labels.GetValueOrDefault("subject", "")
+        );
 }

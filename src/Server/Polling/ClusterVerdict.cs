@@ -18,9 +18,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         var analysis = status.Analysis;
         var sidecar = analysis.Snapshot.Settings.Sidecar;
         var rules = status.Evaluated ?? AlertList.None;
-        var alerts = rules.Alerts.RemoveAll(alert =>
-            !rules.IsOneOffCheck && alert.IsLongPending(analysis.Snapshot.WallClockAt)
-        );
+        var alerts = rules.Alerts.RemoveAll(alert => alert.IsLongPending(analysis.Snapshot.WallClockAt));
         var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
         if (FindUnknownReason(status, sidecar, alerts.IsEmpty) is { } reason)
         {
@@ -28,12 +26,15 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         }
         if (alerts.IsEmpty && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
-            return new(
-                VerdictKind.Healthy,
-                rules.Alerts is { IsEmpty: false, Length: var distant } ? UiMessages.NothingWrongNow(Pending(distant))
-                    : sidecar ? UiMessages.OthersUnknown(Counted(analysis.Snapshot.Members.Length, "member"))
-                    : UiMessages.Healthy
-            );
+            // A pending alert is a finding, also for the exit code of status, however long it still waits.
+            return rules.Alerts is { IsEmpty: false, Length: var distant }
+                ? new(VerdictKind.Findings, UiMessages.NothingWrongNow(Pending(distant)))
+                : new(
+                    VerdictKind.Healthy,
+                    sidecar
+                        ? UiMessages.OthersUnknown(Counted(analysis.Snapshot.Members.Length, "member"))
+                        : UiMessages.Healthy
+                );
         }
         if (worst is not null)
         {

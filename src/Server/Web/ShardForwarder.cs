@@ -1,5 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web;
@@ -69,10 +70,19 @@ internal sealed class ShardForwarder(string? shardUrl, Func<ClusterShare?> getSh
                     ? PlainText.WriteAsync(
                         context,
                         StatusCodes.Status502BadGateway,
-                        $"the shard of this cluster does not answer at {shard}\n"
+                        $"the shard of this cluster cannot be read at {shard}: {Describe(e, request.RequestUri)}\n"
                     )
                     : local(context)
             );
         }
     }
+
+    private static string Describe(Exception e, Uri shard) =>
+        TransportFailure.FromException(e, shard.Scheme) switch
+        {
+            (Outcome.Tls, _) =>
+                "the TLS handshake failed; add the CA of the shards to those of the system, or name it in SSL_CERT_FILE",
+            _ when e is OperationCanceledException => "it does not answer",
+            var (_, detail) => TextSanitizer.Clean(detail),
+        };
 }

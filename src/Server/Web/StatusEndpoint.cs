@@ -66,7 +66,7 @@ internal sealed class StatusEndpoint(
 
     private HtmlLayout CreateIncidentPage(string id)
     {
-        var incident = IncidentId.Find(registry.Incidents.List(), id);
+        var incident = IncidentId.Find(registry.Incidents.List(), id) is [var only] ? only : null;
         return new(telemetryPath)
         {
             Title = incident?.Headline ?? UiMessages.NoSuchIncident,

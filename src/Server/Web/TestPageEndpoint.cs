@@ -1,4 +1,3 @@
-using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Api;

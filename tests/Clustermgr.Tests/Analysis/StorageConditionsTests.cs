@@ -22,9 +22,15 @@ public sealed class StorageConditionsTests
 
     [Theory]
     [InlineData("z0", "No client in z0 can write or read: all proxies in z0 are down")]
-    [InlineData("region-one-zone-a", "No client in region-one-zone-a can write or read: all proxies in…")]
-    [InlineData("a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choose-it-for-an-idc", "No client in…")]
-    public void IncidentTitleWithALongIdcNameIsTruncatedTo80Characters(string idc, string title)
+    [InlineData(
+        "region-one-zone-a",
+        "No client in region-one-zone-a can write or read: all proxies in region-one-zone-a are down"
+    )]
+    [InlineData(
+        "a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choose-it-for-an-idc",
+        "No client in a-name-that…t-for-an-idc can write or read: all proxies in a-name-that…t-for-an-idc are down"
+    )]
+    public void IncidentTitleWithALongIdcNameKeepsItsVerb(string idc, string title)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", idc), new("PROXY", "http://10.3.1.1", "z1")];
         var snapshot = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1");

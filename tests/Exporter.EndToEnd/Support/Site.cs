@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
-/// <summary>A site's path to the pager: any rule engine, and an Alertmanager that knows nothing of our alerts.</summary>
+/// <summary>A site's path to the pager: any rule engine, and a stock Alertmanager.</summary>
 internal sealed class Site : IAsyncDisposable
 {
     private readonly Stack<IAsyncDisposable> _started = [];
@@ -23,7 +23,8 @@ internal sealed class Site : IAsyncDisposable
 
     /// <summary>Returns a scrape job for the exporters.</summary>
     public static string Scrape(string settings, params ExporterProcess[] exporters) =>
-        $"scrape_configs: [{{ job_name: clustermgr, scrape_interval: 5s, honor_labels: true, {settings} static_configs: "
+        $"scrape_configs: [{{ job_name: clustermgr, scrape_interval: 5s, honor_labels: true, {settings} "
+        + "static_configs: "
         + $"[{{ targets: [{string.Join(", ", exporters.Select(exporter => $"'{exporter.Metrics.Authority}'"))}] }}] }}]\n";
 
     public async Task<AlertmanagerProcess> StartAlertmanagerAsync(string more = "", string web = "{}") =>

@@ -1,11 +1,5 @@
-using Clustermgr.Analysis;
-using Clustermgr.Analysis.Clients;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Cli.RulesAndDashboards;
-using ClustermgrSimulator;
-using ClustermgrSimulator.Network;
 
 namespace ClustermgrExporter.Tests.Alerts;
 

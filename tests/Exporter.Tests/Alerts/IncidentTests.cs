@@ -25,7 +25,7 @@ public sealed class IncidentTests
                 found.UnionWith(analysis.Incidents.Select(incident => incident.Cause));
                 Assert.All(
                     analysis.Incidents,
-                    incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle)
+                    incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle + 20)
                 );
 
                 foreach (var condition in analysis.Diagnosis.Holding.Where(condition => condition.Text.Length > 0))

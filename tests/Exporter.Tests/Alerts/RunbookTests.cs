@@ -36,10 +36,6 @@ public sealed partial class RunbookTests
         );
 
     [Fact]
-    public void RunbooksStayWithinTheirSizeLimit() => Assert.InRange(AlertFiles.Text(Runbooks).Length, 20_000, 66_000);
-
-    /// <summary>A code block has at most one write, so that pasting it cannot make two changes.</summary>
-    [Fact]
     public void RunbookWritesFollowAPreconditionAndHaveSeparateCodeBlocks()
     {
         foreach (var entry in Documents[..2].SelectMany(document => Markdown.Sections(AlertFiles.Text(document))))

@@ -351,7 +351,7 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
         Assert.StartsWith(
-            "prod-z0: not healthy, 1 alert pending\n  pending  DiskNotReplaced  ",
+            "prod-z0: no incident, but 1 alert pending\n  pending  DiskNotReplaced  ",
             text,
             StringComparison.Ordinal
         );
@@ -397,7 +397,7 @@ public sealed class StatusScenarioTests
 
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.StartsWith(
-            "prod-z0: not healthy, 1 alert pending\n  pending  DiskNotReplaced  ",
+            "prod-z0: no incident, but 1 alert pending\n  pending  DiskNotReplaced  ",
             StatusText.Format([report], TerminalFormat.Pipe),
             StringComparison.Ordinal
         );

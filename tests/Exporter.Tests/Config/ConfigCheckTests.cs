@@ -31,6 +31,7 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
                 """
                 exporter.yaml is valid: 2 clusters, 4 members, 1 warning
                   polls every 2s, timeout 3s; task switches every 30s, disks every 1m30s, services every 1m, the scheduler every 30s, blobnodes every 10s
+                  pages if 5% of requests fail, or 10% of an IDC's disks expire; resolves after 1m
                   needs up to 94 file descriptors (LimitNOFILE in a systemd unit, --ulimit nofile of a container)
                   prod-z0: 10.0.0.1:9998, 10.0.0.2:9998, cm-3; with a secret; balance disabled; disk_repair enabled
                   prod-z1: h:443; TLS unverified
@@ -90,6 +91,7 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
             """
             the command line is valid: 1 cluster, 1 member
               polls every 5s, timeout 3s; task switches every 30s, disks every 1m, services every 1m, the scheduler every 30s, blobnodes every 10s
+              pages if 5% of requests fail, or 10% of an IDC's disks expire; resolves after 1m
               needs up to 84 file descriptors (LimitNOFILE in a systemd unit, --ulimit nofile of a container)
               z0: node-7:9998; sidecar
 

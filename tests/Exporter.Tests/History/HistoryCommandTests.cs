@@ -14,6 +14,7 @@ public sealed class HistoryCommandTests
         @"^# prod: No client can write.*\n(.*\n)+\| 2025-12-31 02:10:40 \| Alert MemberHangs fired \|"
     )]
     [InlineData("11111111 -o json", 0, "\"impact\": \"all_clients\"")]
+    [InlineData("111", 0, "^# prod: No client can write")]
     [InlineData("99999999", 2, "there is no incident \"99999999\"")]
     [InlineData("--cluster=prd", 2, "no cluster \"prd\" is configured.*prod")]
     [InlineData("--since=week", 2, "\"week\" is not a duration")]

@@ -1,6 +1,7 @@
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Tests.Admin;
+using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.History;
 
@@ -40,6 +41,68 @@ public sealed class IncidentRecorderTests : IDisposable
         );
         Assert.InRange(_recorded.Incidents[1].Begin, lost - CanaryInterval, lost + CanaryInterval);
         Assert.Empty(_recorded.Incidents[0].WriteFailures);
+    }
+
+    [Theory]
+    [InlineData(20)]
+    [InlineData(200)]
+    public void EachCauseHasItsOwnRowWithItsOwnEnd(int seconds)
+    {
+        _recorded.Run(seconds, "disk 5 repairing");
+        _recorded.Run(200, "host 9 off");
+        var repaired = _recorded.Now;
+        _recorded.Run(1200, "disk 5 repaired");
+
+        Assert.Equal(
+            [("disks_broken", false), ("hosts_down", true)],
+            _recorded.Incidents.Select(incident => (incident.Cause, incident.Ongoing))
+        );
+        Assert.InRange(_recorded.Incidents[0].End, repaired, repaired.AddMinutes(3));
+    }
+
+    [Fact]
+    public void TheAgeOfALostQuorumDoesNotBeginAgainWhenClientsFail()
+    {
+        _recorded.Run(600, "kill 3");
+        var lost = _recorded.Now;
+        _recorded.Run(400, "kill 2");
+
+        var shown = _recorded.Polled.Registry.Statuses.Single();
+        Assert.Equal(
+            ("quorum_lost", "No client can write"),
+            (shown.Incidents[0].Cause, shown.Incidents[0].Title[..19])
+        );
+        Assert.InRange(shown.Snapshot.ToWallClock(shown.Incidents[0].Since), lost, lost.AddSeconds(20));
+    }
+
+    [Fact]
+    public void ADeadBlobnodePromisesThatWritesResumeOnlyIfTheyFail()
+    {
+        _recorded.Run(60, "host 1 off");
+        Assert.Equal(
+            "the blobnodes send heartbeats",
+            $"{_recorded.Polled.Registry.Statuses.Single().Incidents[0].FixedWhen}"
+        );
+
+        _recorded.Run(200, "host z0 off");
+        Assert.EndsWith(
+            "writes resume within 6 minutes",
+            $"{_recorded.Polled.Registry.Statuses.Single().Incidents[0].FixedWhen}",
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void ARepairedDiskIsOnlyToBeReplaced()
+    {
+        _recorded.Run(60, "disk 5 repaired");
+
+        var status = _recorded.Polled.Registry.Statuses.Single();
+        Assert.Equal(
+            "Check that disk 5 may be pulled, and replace it.",
+            Assert.Single(status.Incidents).Advise([]).Split(". ")[^1]
+        );
+        Assert.Equal(StatusLevel.Ticket, VerdictText.GetLevel(status));
     }
 
     [Fact]

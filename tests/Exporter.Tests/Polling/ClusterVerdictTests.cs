@@ -25,14 +25,9 @@ public sealed class ClusterVerdictTests
         );
         Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(PageWithAlerts(soon)));
         var distant = Ticket with { FiresAt = Start.AddHours(72) };
-        Assert.Equal((VerdictKind.Healthy, "nothing wrong now, 1 alert pending"), Verdict(PageWithAlerts(distant)));
-        // After an exporter restart, a condition may be older than it appears.
-        Assert.Equal(VerdictKind.Healthy, Verdict(PageWithAlerts(distant with { MayBeOlder = true })).Item1);
+        Assert.Equal((VerdictKind.Findings, "no incident, but 1 alert pending"), Verdict(PageWithAlerts(distant)));
         var once = PageWithAlerts(distant);
-        Assert.Equal(
-            VerdictKind.Findings,
-            Verdict(once with { Evaluated = once.Evaluated! with { IsOneOffCheck = true } }).Item1
-        );
+        Assert.Equal(Verdict(once), Verdict(once with { Evaluated = once.Evaluated! with { IsOneOffCheck = true } }));
     }
 
     /// <summary>An alert keeps firing for some minutes after recovery. A condition that only a PromQL rule decides may

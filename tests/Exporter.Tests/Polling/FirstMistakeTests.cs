@@ -76,9 +76,10 @@ public sealed class FirstMistakeTests : SimulatedPolling
         var own = Record("prod", 0);
         IncidentRecord[] records = [Record("prod", -900), Record("test", 7), own, Record("prod", 900)];
 
-        Assert.Same(own, IncidentId.Find(records, Record("prod", 7).Id));
-        Assert.Same(own, IncidentId.Find(records, Record("prod", -7).Id));
-        Assert.Null(IncidentId.Find(records, Record("prod", 500).Id));
+        Assert.Equal([own], IncidentId.Find(records, Record("prod", 7).Id));
+        Assert.Equal([own], IncidentId.Find(records, Record("prod", -7).Id));
+        Assert.Empty(IncidentId.Find(records, Record("prod", 500).Id));
+        Assert.Equal([own], IncidentId.Find(records, own.Id[..15]));
 
         IncidentRecord Record(string cluster, int second)
         {

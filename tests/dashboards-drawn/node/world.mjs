@@ -60,6 +60,8 @@ export class World {
       );
       return hosts.every(Boolean) && hosts;
     });
+    // The exporter decides the tickets, with the classic rules.
+    const tickets = this.#write('tickets.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr.rules.yaml`, 'utf8')));
     const config = this.#write(
       'exporter.yaml',
       [
@@ -70,6 +72,8 @@ export class World {
         'service_interval: 2s',
         'scheduler_interval: 2s',
         'volume_scan_interval: 1m',
+        `rules_file: ${tickets}`,
+        'paging: { delays: { cluster_blind: 2s, quorum_lost: 1s } }',
         'clusters:',
         ...clusters.flatMap(({ name, config, canary }, i) => [
           `  - name: ${name}`,
@@ -81,7 +85,7 @@ export class World {
       ].join('\n'),
     );
     this.#run(Program, [`--config.file=${config}`, `--web.listen-address=${this.exporter}`]);
-    const rules = this.#write('rules.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr.rules.yaml`, 'utf8')));
+    const rules = this.#write('rules.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr-compact.rules.yaml`, 'utf8')));
     const prometheus = this.#write(
       'prometheus.yaml',
       [
@@ -163,7 +167,7 @@ function scaled(rules) {
       found++;
       return `${key}${Math.round((number * Unit[unit] * 1000) / Divisor)}ms`;
     })
-    .replace(/^ +interval: \d+s\n/gm, '');
+    .replace(/^ +interval: \d+[sm]\n/gm, '');
   if (found < 10) throw new Error(`only ${found} times found in the rules`);
   return text;
 }

@@ -111,7 +111,7 @@ public static class DiskFacts
             .Any(row =>
                 (row.Type, row.Idc.Idc) == (type, idc)
                 && 100.0 * analysis.CountExpired(row.Type, row.Idc)
-                    >= (double)analysis.Snapshot.Settings.Paging.ExpiredPercent
+                    >= analysis.Snapshot.Settings.Paging.ExpiredPercent
                         * (row.Idc.Total - (row.Idc.Repaired ?? 0) - (row.Idc.Dropped ?? 0))
             );
 }

@@ -140,7 +140,8 @@ internal static class DiskCauses
         var replace = Step(RemediationAction.FollowRepair, disk);
         return Locate(disk.Path, GetName(disk.Host), place => AndOthers(describe(disk.Id, place), count)) with
         {
-            Remediation = record.IsRepaired ? [replace] : [next, replace],
+            Remediation = record.IsRepaired ? [replace with { IsAfterRepair = true }] : [next, replace],
+            IsOver = record.IsRepaired && count == 1,
         };
     }
 

@@ -21,6 +21,8 @@ internal sealed record Fault(Message What, params ImmutableArray<RemediationStep
     /// <summary>Ever shorter forms of <see cref="What"/>, for a title that would be too long.</summary>
     public ImmutableArray<Message> Shorter { get; init; } = [];
 
+    public bool IsOver { get; init; }
+
     /// <summary>A sentence that qualifies the diagnosis, such as the age of its evidence.</summary>
     public Message? Caveat { get; init; }
 

@@ -10,7 +10,7 @@ namespace Clustermgr.Analysis.Incidents;
 /// <param name="Headline">Impact and cause, such as "No client can write: cm-1 is hung".</param>
 /// <param name="Never">An action to avoid, phrased to follow "Do not"; null if none.</param>
 /// <param name="FixedWhen">How an operator can verify that the incident is over.</param>
-/// <param name="Since">When clients were first affected, or else when the incident was first seen.</param>
+/// <param name="Since">When the outage began, or else when the incident was first seen.</param>
 public sealed record Incident(
     string Cause,
     ImmutableArray<string> Subjects,
@@ -22,6 +22,7 @@ public sealed record Incident(
     DateTimeOffset Since
 )
 {
+    /// <summary>The length that titles aim for.</summary>
     public const int MaxTitle = 80;
 
     /// <summary>The limit in bytes. It fits a phone screen, and any usual Prometheus
@@ -41,6 +42,9 @@ public sealed record Incident(
     public string What { get; private init; } = "";
 
     public bool IsRecovery { get; init; }
+
+    /// <summary>Whether the cluster has mended the fault, and only follow-up work is left.</summary>
+    public bool IsOver { get; init; }
 
     internal bool IsProbed { get; init; }
 

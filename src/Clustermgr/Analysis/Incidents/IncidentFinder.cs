@@ -5,11 +5,21 @@ using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Incidents;
 
-internal static partial class IncidentFinder
+internal static class IncidentFinder
 {
     /// <summary>A condition without a known cause may be transient, so it opens an incident only after this
     /// time.</summary>
     private static readonly TimeSpan PassesWithin = TimeSpan.FromSeconds(30);
+
+    private static readonly ConditionKind[] OfOutages =
+    [
+        ConditionKind.ClusterBlind,
+        ConditionKind.QuorumLost,
+        ConditionKind.NoLeader,
+        ConditionKind.MemberHangs,
+        ConditionKind.ProxiesDown,
+        ConditionKind.DiskHung,
+    ];
 
     private static readonly ConditionKind[] OfDisks =
     [
@@ -133,12 +143,17 @@ internal static partial class IncidentFinder
             cause.Name,
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,
             impact,
-            CreateHeadline(impactText, fault.What, fault.Shorter),
+            Titles.Create(impactText, fault.What, fault.Shorter),
             analysis.Snapshot.Settings.RunsInPods
                 ? [.. fault.Remediation.Select(step => step with { IsInPod = true })]
                 : fault.Remediation,
-            cause.Never,
-            cause.FixedWhen,
+            fault.IsOver ? null : cause.Never,
+            fault.IsOver ? null
+                : cause.IsProbed
+                && clients.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes
+                && cause.Page == PageKind.HostsDown
+                    ? Messages.ThenWritesResume(cause.FixedWhen)
+                : cause.FixedWhen,
             explained.Count == 0 && !fault.Hosts.IsEmpty
                 ? fault.Hosts.Max(host => host.ExpiredSince ?? host.Probes.Since)
                 : GetBegin(analysis, explained)
@@ -146,6 +161,7 @@ internal static partial class IncidentFinder
         {
             Fault = fault.What,
             IsRecovery = cause.IsRecovery,
+            IsOver = fault.IsOver,
             IsProbed = cause.IsProbed,
             Page = cause.Page,
             IsLocal = cause.IsLocal,
@@ -178,7 +194,7 @@ internal static partial class IncidentFinder
             kind == ConditionKind.VolumeAtRisk ? Impact.DataAtRisk : Impact.LessRedundancy,
             Message.ForAlert(
                 kind.Name,
-                Cut($"{same[0].Sentences[0]}".TrimEnd('.'), end: others),
+                Titles.FromSentence($"{same[0].Sentences[0]}", others),
                 string.Join(", ", subjects)
             ),
             [],
@@ -200,7 +216,7 @@ internal static partial class IncidentFinder
             "clients_hurt",
             [],
             impact,
-            CreateHeadline(impactText, why),
+            Titles.Create(impactText, why),
             [],
             null,
             Messages.FixedWritesAndReads,
@@ -233,47 +249,13 @@ internal static partial class IncidentFinder
             _ => (Impact.None, Messages.NoImpactYet),
         };
 
-    /// <summary>When clients were first affected, or else when the earliest of the conditions began.</summary>
+    /// <summary>When the outage began, or else when the earliest of the conditions did. The time must not move forward
+    /// when clients begin to fail, minutes after the quorum was lost.</summary>
     private static DateTimeOffset GetBegin(ConditionAnalysis analysis, List<Condition> explained)
     {
-        var felt = explained.FindAll(condition => condition.Kind.Role == ConditionRole.ClientImpact);
+        var felt = explained.FindAll(condition =>
+            condition.Kind.Role == ConditionRole.ClientImpact || OfOutages.Contains(condition.Kind)
+        );
         return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
     }
-
-    private static Message CreateHeadline(Message impact, Message cause, params ImmutableArray<Message> shorter)
-    {
-        var titles = shorter.Insert(0, cause).Select(form => $"{impact}: {form}").ToList();
-
-        // The shortest form ends with a host name, whose beginning is better than nothing.
-        return Messages
-            .Headline(impact, cause)
-            .WithEnglish(
-                titles.Find(title => title.Length <= Incident.MaxTitle)
-                    ?? (shorter.IsEmpty ? Cut($"{cause}", $"{impact}: ") : $"{titles[^1][..(Incident.MaxTitle - 1)]}…")
-            );
-    }
-
-    /// <summary>Shortens the clauses, at a clause boundary if possible, so that start + clauses + end fits a
-    /// title.</summary>
-    private static string Cut(string clauses, string start = "", string end = "")
-    {
-        // Reserve a minimum length for the clauses, even if start and end contain long host or IDC names.
-        var most = Math.Max(Incident.MaxTitle - start.Length - end.Length, Incident.MaxTitle / 4);
-
-        if (clauses.Length > most)
-        {
-            var clause = ClauseEnd().Matches(clauses[..most]).LastOrDefault()?.Index ?? 0;
-            clauses = clause > most / 2 ? clauses[..clause] : CutAtWord(clauses, most);
-        }
-        var title = $"{start}{clauses}{end}";
-        return title.Length <= Incident.MaxTitle ? title : CutAtWord(title, Incident.MaxTitle);
-    }
-
-    /// <summary>Truncates at a word boundary, or inside the first word if that word is too long.</summary>
-    private static string CutAtWord(string text, int most) =>
-        $"{text[..(text.LastIndexOf(' ', most - 1) is > 0 and var end ? end : most - 1)]}…";
-
-    /// <summary>Requires a space after the punctuation, so that the colon in a URL does not match.</summary>
-    [GeneratedRegex("[,:;] ")]
-    private static partial Regex ClauseEnd();
 }

@@ -10,6 +10,8 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
 
     public bool IsFallback { get; init; }
 
+    internal bool IsAfterRepair { get; init; }
+
     internal bool IsInPod { get; init; }
 
     /// <summary>Whether all members are read-only. Since June 2026, that can come from a key which overrides their
@@ -21,7 +23,8 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     internal bool IsRestart { get; init; }
 
     /// <summary>Whether this is a fallback or follow-up step, which alert descriptions leave out.</summary>
-    public bool CanWait => IsFallback || Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost;
+    public bool CanWait =>
+        IsFallback || (Action is RemediationAction.FollowRepair or RemediationAction.GiveUpHost && !IsAfterRepair);
 
     /// <summary>The translatable reason of a <see cref="RemediationAction.Wait"/> step.</summary>
     private Message? Reason { get; init; }
@@ -78,6 +81,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.RestartAccess => Messages.RestartAccess(Names),
             RemediationAction.Wait => Messages.Wait(Names),
             RemediationAction.OpenDisks => Messages.OpenDisks(Names),
+            RemediationAction.FollowRepair when IsAfterRepair => Messages.ReplaceDisk(Names),
             RemediationAction.FollowRepair => Messages.FollowRepair(Names),
             RemediationAction.GiveUpHost => Messages.GiveUpHost,
             RemediationAction.RestartBlobnode => Messages.RestartBlobnode(Names),

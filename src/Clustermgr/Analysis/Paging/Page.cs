@@ -34,6 +34,9 @@ public sealed record Page(
         init;
     }
 
+    [System.Text.Json.Serialization.JsonIgnore]
+    public bool IsRecovered => ClearSince is not null;
+
     /// <summary>Since when the fault has been gone; null while it lasts.</summary>
     internal DateTimeOffset? ClearSince { get; init; }
 }

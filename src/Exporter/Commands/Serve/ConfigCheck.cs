@@ -1,4 +1,5 @@
 using Clustermgr.Admin;
+using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
@@ -47,6 +48,7 @@ internal static class ConfigCheck
                 + Every("blobnodes", config.ProbeInterval)
                 + Every("all volumes", config.VolumeScanInterval)
         );
+        output.WriteLine(FormatPaging(config.Paging));
         // Only warn: the process that will serve may have a different file descriptor limit.
         if (DescriptorBudget.FindProblem(config, DescriptorBudget.RaiseLimit()) is { } problem)
         {
@@ -98,8 +100,20 @@ internal static class ConfigCheck
         return ExitCodes.Done;
     }
 
+    private static string FormatPaging(PagingSettings paging) =>
+        $"  pages if {paging.FailingPercent}% of requests fail, or {paging.ExpiredPercent}% of an IDC's disks expire; "
+        + $"resolves after {DurationText.Format(paging.HoldDown)}"
+        + string.Concat(
+            paging.Delays.Select(delay => $"; {LabelNames.ToLabel(delay.Key)} waits {DurationText.Format(delay.Value)}")
+        );
+
     private static string FormatCluster(ClusterConfig cluster)
     {
+        string[] access =
+        [
+            .. cluster.Access.Select(url => url.Authority),
+            .. cluster.AccessSources.Select(name => $"{name}"),
+        ];
         string[] parts =
         [
             string.Join(
@@ -107,6 +121,7 @@ internal static class ConfigCheck
                 cluster.Members.Select(member => member.Name).Concat(cluster.Sources.Select(name => $"{name}"))
             ),
             cluster.Sidecar ? "sidecar" : "",
+            access.Length == 0 ? "" : $"access {string.Join(", ", access)}",
             cluster.Secret is null ? "" : "with a secret",
             cluster.Tls switch
             {

@@ -43,16 +43,16 @@ internal static class ServeCommand
         CancellationToken ct
     )
     {
-        var source = options.Source!;
+        var web = options.Server.WebConfigFile is { } webFile
+            ? WebConfigReader.Load(webFile, TimeProvider.System)
+            : null;
+        var source = options.Source! with { Exporter = options.Server.GetLocalUrl(web?.Config?.Tls is not null) };
         var loaded = source.Load(session.Environment);
         if (loaded.Config is not { } config)
         {
             session.Fail([.. loaded.Errors, $"{source.Name} is not valid; nothing was started"]);
             return source.File is not null ? ExitCodes.Failed : ExitCodes.Usage;
         }
-        var web = options.Server.WebConfigFile is { } webFile
-            ? WebConfigReader.Load(webFile, TimeProvider.System)
-            : null;
         if (web is { Config: null })
         {
             session.Fail([.. web.Errors, $"{options.Server.WebConfigFile} is not valid; nothing was started"]);

@@ -1,25 +1,14 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using Clustermgr.Admin;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
-using Clustermgr.Collection;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
-using ClustermgrExporter.Web;
-using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;
 
 /// <summary>What a site's pages look like, and where Prometheus sends them.</summary>
-/// <param name="Pages">The labels of each paging alert, except those of its cluster. The subject is a placeholder.</param>
+/// <param name="Pages">The labels of each paging alert, without its cluster, and with any subject.</param>
 internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<Uri> Alertmanagers, bool LinksToExporter)
 {
     public static AlertSetup FromConfig(ExporterConfig config, AlertingConfig? alerting)

@@ -6,6 +6,14 @@ namespace ClustermgrExporter.Commands.Setup;
 
 internal static class AlertmanagerChecks
 {
+    private static readonly Check DefaultSlackText = Check.Warn(
+        "slack",
+        "a receiver has Alertmanager's default text, which shows neither the cause nor the advice",
+        "in its slack_configs, set "
+            + """title: '{{ .Status | toUpper }}: {{ (index .Alerts 0).Annotations.summary }}' and """
+            + """text: '{{ range .Alerts }}{{ .Annotations.description }} {{ .Annotations.runbook_url }} {{ end }}'"""
+    );
+
     public static async Task<List<Check>> RunAsync(
         AlertmanagerClient client,
         string name,
@@ -16,7 +24,14 @@ internal static class AlertmanagerChecks
     {
         List<Check> checks = [];
         var answer = await client.ReadStatusAsync(
-            status => checks.Add(CheckConfiguration(name, $"{status.GetProperty("config").GetProperty("original")}")),
+            status =>
+            {
+                var yaml = $"{status.GetProperty("config").GetProperty("original")}";
+                checks.Add(CheckConfiguration(name, yaml));
+                checks.AddRange(
+                    yaml.Contains("slack.default.text", StringComparison.Ordinal) ? [DefaultSlackText] : []
+                );
+            },
             ct
         );
         if (answer.Accepted)

@@ -1,10 +1,6 @@
 using Clustermgr.Admin;
-using Clustermgr.Client;
-using Clustermgr.Collection;
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Web.Api;

@@ -1,18 +1,6 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Clustermgr.Admin;
-using Clustermgr.Client;
-using Clustermgr.Collection;
-using Clustermgr.Configuration;
-using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Commands.Status;
-using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
-using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -70,7 +58,7 @@ internal static class ExporterChecks
         }
     }
 
-    /// <summary>Returns how the exporter's view of a cluster differs from this command's; null if it does not.</summary>
+    /// <summary>Returns how the exporter sees a cluster differently; null if it does not.</summary>
     private static string? Compare(ClusterSnapshot own, ApiListedCluster[] watched, bool isSharded)
     {
         var up = own.Members.Count(member => member.Up);

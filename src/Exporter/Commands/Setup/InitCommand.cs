@@ -24,7 +24,7 @@ internal static class InitCommand
         var addresses = new Argument<string[]>("ADDRESS")
         {
             Arity = ArgumentArity.ZeroOrMore,
-            Description = "Any member, or all of them with spaces between. Example: 10.0.0.1:9998",
+            Description = "Any member, or all of them. Example: 10.0.0.1:9998",
         };
         var name = Flag.Text(
             "--cluster=NAME",
@@ -50,7 +50,11 @@ internal static class InitCommand
             [addresses, name, access, secret, authority, output, helm],
             (values, session) =>
             {
-                var services = values.Texts(access).Select(given => ToUrl(given.Text, 9500)).ToList();
+                var services = values
+                    .Texts(access)
+                    .SelectMany(given => Split(given.Text))
+                    .Select(text => ToUrl(text, 9500))
+                    .ToList();
                 (string Key, FlagValue? Value)[] settings =
                 [
                     ("cluster", values.Given(name) ?? new("blobstore", name.Name, ByFlag: true)),
@@ -60,11 +64,9 @@ internal static class InitCommand
                 ];
                 var source = new UrlSource(
                     [
-                        .. (values.Parse.GetValue(addresses) ?? []).Select(text => new FlagValue(
-                            ToUrl(text, 9998),
-                            "ADDRESS",
-                            ByFlag: true
-                        )),
+                        .. (values.Parse.GetValue(addresses) ?? [])
+                            .SelectMany(Split)
+                            .Select(text => new FlagValue(ToUrl(text, 9998), "ADDRESS", ByFlag: true)),
                     ],
                     values.MachineName
                 )
@@ -151,10 +153,21 @@ internal static class InitCommand
         static int GetPort(string? address) => int.TryParse(address?.Split(':')[^1], out var port) ? port : 0;
     }
 
+    private static string[] Split(string addresses) => addresses.Split(',', StringSplitOptions.TrimEntries);
+
     private static string ToUrl(string address, int port) =>
         address.Contains("://", StringComparison.Ordinal) ? address
         : address.LastIndexOf(':') > address.LastIndexOf(']') ? $"http://{address}"
         : $"http://{address}:{port}";
+
+    private static void CreateDirectory(string path)
+    {
+        if (!Directory.Exists(path))
+        {
+            Directory.CreateDirectory(path);
+            FileOwner.InheritGroup(path);
+        }
+    }
 
     private static int Write(SetupFiles setup, AdminSession session)
     {
@@ -169,16 +182,17 @@ internal static class InitCommand
         {
             foreach (var (path, text) in files)
             {
-                Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+                CreateDirectory(Path.GetDirectoryName(path)!);
                 using (var file = new FileStream(path, FileMode.CreateNew))
                 {
                     file.Write(Encoding.UTF8.GetBytes(text));
                 }
+                FileOwner.InheritGroup(path);
                 session.WriteLine($"wrote {path}");
             }
             if (!setup.IsForHelm)
             {
-                Directory.CreateDirectory(Path.Combine(setup.Directory, SetupFiles.Data));
+                CreateDirectory(Path.Combine(setup.Directory, SetupFiles.Data));
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

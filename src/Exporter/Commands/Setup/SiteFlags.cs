@@ -1,18 +1,7 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using Clustermgr.Admin;
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
-using ClustermgrExporter.Web;
-using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -8,7 +8,8 @@ internal sealed class LabelReplaceExpression(
     Func<string, string?> replace
 ) : Expression
 {
-    public override bool KeepsCluster => (destination != "cluster" || ClusterLabels.Contains(source)) && operand.KeepsCluster;
+    public override bool KeepsCluster =>
+        (destination != "cluster" || ClusterLabels.Contains(source)) && operand.KeepsCluster;
 
     public override IEnumerable<Expression> Parts => [operand];
 

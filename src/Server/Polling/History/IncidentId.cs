@@ -14,22 +14,28 @@ internal static class IncidentId
     public static string Create(string cluster, string cause, DateTimeOffset begin) =>
         $"{Hash(cluster)[..ClusterDigits]}{Hash(cause)[ClusterDigits..]}{(uint)begin.ToUnixTimeSeconds():x8}";
 
-    public static IncidentRecord? Find(IEnumerable<IncidentRecord> records, string id)
+    /// <summary>Returns the incident with this id, or all whose ids begin with it.</summary>
+    public static List<IncidentRecord> Find(IEnumerable<IncidentRecord> records, string id)
     {
         if (
-            id.Length <= HashDigits
+            id.Length != 2 * HashDigits
             || !uint.TryParse(id.AsSpan(HashDigits), NumberStyles.AllowHexSpecifier, null, out var seconds)
         )
         {
-            return records.FirstOrDefault(record => record.Id == id);
+            return [.. records.Where(record => id.Length > 0 && record.Id.StartsWith(id, StringComparison.Ordinal))];
         }
+
         var begin = DateTimeOffset.FromUnixTimeSeconds(seconds);
-        return records
-            .Where(record =>
-                record.Id == id
-                || (Shares(record, ClusterDigits) && begin >= record.Begin - Tolerance && begin <= record.End)
-            )
-            .MinBy(record => (record.Id != id, !Shares(record, HashDigits), (record.Begin - begin).Duration()));
+        return
+        [
+            .. records
+                .Where(record =>
+                    record.Id == id
+                    || (Shares(record, ClusterDigits) && begin >= record.Begin - Tolerance && begin <= record.End)
+                )
+                .OrderBy(record => (record.Id != id, !Shares(record, HashDigits), (record.Begin - begin).Duration()))
+                .Take(1),
+        ];
 
         bool Shares(IncidentRecord record, int digits) => record.Id.StartsWith(id[..digits], StringComparison.Ordinal);
     }

@@ -8,9 +8,8 @@ using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 
-/// <summary>Groups the faults of one cluster into recorded incidents. A new cause joins an open incident if that
-/// incident has client impact or changed within the last minute. A fault and its recovery thus form one incident, while
-/// a disk that broke days ago stays separate from today's outage.</summary>
+/// <summary>Records one incident for each cause of a cluster's faults. A changed diagnosis of the same fault, and the
+/// recovery from it, stay in that incident.</summary>
 internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> finish, SavedCluster? saved = null)
 {
     private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);
@@ -103,9 +102,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
                 return;
             }
             var present = analysis.FoundIncidents.ToLookup(incident =>
-                Find(incident.Cause)
-                ?? Join(analysis.Snapshot.ToWallClock(incident.Since), now)
-                ?? Open(incident, analysis.Snapshot, now)
+                Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis.Snapshot, now)
             );
             _open.ForEach(open => open.Update([.. present[open]], now));
             var current = _open.MaxBy(open => (open.IsUrgent, open.ChangedAt))!;
@@ -178,13 +175,14 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
 
     private OpenIncident? Find(string? cause) => _open.FindLast(open => open.Record.Causes.Contains(cause!));
 
-    /// <summary>Finds the open incident that a new cause belongs to, or null. A cause that began over a minute ago
-    /// joins an incident that was already open around that time.</summary>
-    private OpenIncident? Join(DateTimeOffset since, DateTimeOffset now) =>
+    /// <summary>Finds the open incident that a new cause continues; null if the cause is a fault of its own.</summary>
+    private OpenIncident? Join(Incident next, ClusterAnalysis analysis, DateTimeOffset now) =>
         _open.FindLast(open =>
-            now - since > SettleTime
-                ? open.Record.Begin - since < SettleTime
-                : open.IsUrgent || now - open.ChangedAt < SettleTime
+            FaultAreas.IsSymptom(next.Cause) || FaultAreas.IsSymptom(open.Record.Cause)
+                ? open.Record.Impact <= Impact.ClientsSoon && (open.IsUrgent || now - open.ChangedAt < SettleTime)
+                : now - open.QuietSince < SettleTime
+                    && FaultAreas.Find(next.Cause) == FaultAreas.Find(open.Record.Cause)
+                    && !analysis.FoundIncidents.Any(found => open.Record.Causes.Contains(found.Cause))
         );
 
     private OpenIncident Open(Incident first, ClusterSnapshot snapshot, DateTimeOffset now)

@@ -26,12 +26,12 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
             return ApiDocument.WriteErrorAsync(context, StatusCodes.Status400BadRequest, unknown ?? $"since={invalid}");
         }
         var all = registry.Incidents.List(cluster);
-        List<IncidentRecord> found =
-            id is null ? [.. all]
-            : IncidentId.Find(all, id) is { } record ? [record]
-            : [];
+        var found = id is null ? [.. all] : IncidentId.Find(all, id);
         var missing =
-            found.Count > 0 ? null
+            id is not null && found.Count > 1
+                ? $"{found.Count} incidents begin with {Quoted.From(id)}; give more digits: "
+                    + string.Join(", ", found.Take(5).Select(incident => incident.Id))
+            : found.Count > 0 ? null
             : id is not null ? $"there is no incident {Quoted.From(id)}; incidents are kept for 30 days"
             : cluster is not null && registry.Find(cluster) is null
                 ? registry.DescribeUnknown(cluster, $"{ApiEndpoints.Clusters} lists them all")

@@ -7,7 +7,7 @@ internal static class VerdictText
     /// <summary>A cluster is critical while it pages, or its clients are at risk.</summary>
     public static StatusLevel GetLevel(ClusterStatus status) =>
         status.IsOver ? StatusLevel.Good
-        : status.FiringPages > 0 ? StatusLevel.Page
+        : status.IsPaging && status.Incidents is not [{ IsOver: true }] ? StatusLevel.Page
         : status.Incidents is [var worst, ..] ? (worst.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket)
         : status.Verdict.Kind switch
         {

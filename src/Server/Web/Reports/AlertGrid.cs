@@ -25,7 +25,7 @@ internal static class AlertGrid
         alert.Labels.All(label => listed.Labels.Any(other => (other.Name, other.Value) == (label.Key, label.Value)));
 
     private static bool IsAboutSubject(LabelDocument label) =>
-        label.Name is not ("alertname" or "cluster" or "condition" or "severity");
+        label.Name is not ("alertname" or "cluster" or "cubefs_cluster" or "condition" or "severity");
 
     private static string Format(IEnumerable<LabelDocument> labels) =>
         string.Join(' ', labels.Select(label => $"{label.Name}={label.Value}"));

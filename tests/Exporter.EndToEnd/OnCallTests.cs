@@ -1,0 +1,80 @@
+namespace ClustermgrExporter.EndToEnd;
+
+/// <summary>What the person on call reads, from a running program.</summary>
+[Trait("Run", "always")]
+public sealed class OnCallTests
+{
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task APageIsSaidOnceAndItsCommandAsksTheExporterThatPaged()
+    {
+        await using var cluster = LocalCluster.Start();
+        var address = $"127.0.0.1:{await FreePorts.FindAsync(1)}";
+        await using var exporter = await ExporterProcess.StartAsync(
+            [.. cluster.Flags, $"--rules.file={Site.CompactRules}", $"--web.listen-address={address}"],
+            Ct
+        );
+        await exporter.ReadyAsync(Ct);
+        SimulatorCommands.Execute(cluster.Simulated, "disk 5 broken");
+
+        var page = await Eventually.FindAsync(
+            AlertChain.Patience,
+            "the page is shown",
+            async stop =>
+                await exporter.TextAsync("/", stop) is var html
+                && html.Contains("<b>DiskBroken</b>", StringComparison.Ordinal)
+                    ? html
+                    : null,
+            () => exporter,
+            Ct
+        );
+
+        Assert.Matches("(?s)<details data-key=\"explained\">(?:(?!</details>).)*<b>DiskBroken</b>", page);
+        Assert.DoesNotContain("Do not pull a disk", page.Split("data-key=\"essentials\"")[0], StringComparison.Ordinal);
+        Assert.Matches($"disk show 5 --watch [^<]* --exporter=http://{address}<", page);
+        Assert.Matches(
+            $"clustermgr_command_info.* --exporter=http://{address}\"",
+            await exporter.TextAsync("/metrics", Ct)
+        );
+    }
+
+    [Fact]
+    public async Task InitTakesAListWithCommasAndGivesItsFilesTheGroupOfTheDirectory()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "changing a group needs root");
+        await using var cluster = LocalCluster.Start();
+        using var folder = new TempFolder();
+        await ExternalTool.RunAsync("chgrp", ["12345", folder.Path], null, Ct);
+
+        var result = await ExporterProcess.RunAsync(
+            ["init", string.Join(',', cluster.Members), $"--output={folder.Path}"],
+            Ct
+        );
+
+        Assert.True(result.Exit == 0, $"{result}");
+        Assert.Equal(
+            "",
+            (await ExternalTool.RunAsync("find", [folder.Path, "-not", "-gid", "12345"], null, Ct)).Output
+        );
+    }
+
+    [Theory]
+    [InlineData(
+        "paging: { failing_percent: 2.5, delays: { no_leader: 2m } }",
+        "(?s)2.5% of requests fail.*no_leader waits 2m.*access 127.0.0.1:9500"
+    )]
+    [InlineData("paging: { delays: { no_leader: } }", "not valid: 1 error")]
+    public async Task TheCheckOfAConfigurationShowsPagingAndAccess(string paging, string shown)
+    {
+        using var folder = new TempFolder();
+        var file = folder.Write(
+            "exporter.yaml",
+            $"clusters: [{{ name: a, members: [http://127.0.0.1:9998], access: [http://127.0.0.1:9500] }}]\n{paging}"
+        );
+
+        var (_, output, error) = await ExporterProcess.RunAsync([$"--config.file={file}", "--config.check"], Ct);
+
+        Assert.Matches(shown, output + error);
+    }
+}
