@@ -21,11 +21,13 @@ internal sealed class Site : IAsyncDisposable
         return started;
     }
 
-    /// <summary>Returns a scrape job for the exporters.</summary>
-    public static string Scrape(string settings, params ExporterProcess[] exporters) =>
-        $"scrape_configs: [{{ job_name: clustermgr, scrape_interval: 5s, honor_labels: true, {settings} "
-        + "static_configs: "
-        + $"[{{ targets: [{string.Join(", ", exporters.Select(exporter => $"'{exporter.Metrics.Authority}'"))}] }}] }}]\n";
+    /// <summary>Returns a scrape job for the exporter.</summary>
+    public static string Scrape(string settings, ExporterProcess exporter) =>
+        $$"""
+            scrape_configs: [{ job_name: clustermgr, scrape_interval: 5s, honor_labels: true, {{settings}}
+              static_configs: [{ targets: ['{{exporter.Metrics.Authority}}'] }] }]
+
+            """;
 
     public async Task<AlertmanagerProcess> StartAlertmanagerAsync(string more = "", string web = "{}") =>
         Keep(

@@ -76,7 +76,7 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
             .ToList();
         if (counters.Count == 0)
         {
-            return Check.Skip(Link, "the rule engine reports none so far");
+            return Check.Skip(Link, "the rule engine has sent no alert yet, or does not count them");
         }
         var (url, errors, attempts) = counters.MaxBy(counter => counter.Errors / Math.Max(counter.Attempts, 1));
         if (errors == 0)

@@ -99,7 +99,7 @@ internal sealed record SetupFiles(
                     + $"--storage.path={Locate(Data)}",
                 $"Add {Locate("scrape-job.yaml")} to prometheus.yml, copy the rules next to it, and reload:\n"
                     + $"cp {Locate(DirectRules.ShippedFile)} /etc/prometheus/ && systemctl reload prometheus",
-                $"Check the whole chain:\nclustermgr-exporter doctor --config.file={Locate("exporter.yaml")} "
+                $"Check the setup, and send the test page that it offers:\nclustermgr-exporter doctor --config.file={Locate("exporter.yaml")} "
                     + "--prometheus=http://localhost:9090",
                 $"If you use Grafana, import the files in {Locate("dashboards")}.",
             ];
