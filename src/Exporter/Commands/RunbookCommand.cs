@@ -72,7 +72,7 @@ internal static partial class RunbookCommand
         $"{entry.TrimEnd()}\n"
         + string.Concat(
             RunbookText
-                .GetEntries(Assets.ReadText(WebPaths.OperationsFile))
+                .GetEntries(EmbeddedFile.Read(WebPaths.OperationsFile))
                 .Where(section =>
                     entry.Contains($"#{section.Key.ToLowerInvariant().Replace(' ', '-')})", StringComparison.Ordinal)
                 )

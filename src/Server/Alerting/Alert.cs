@@ -1,6 +1,5 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
-using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Alerting;
 
@@ -63,10 +62,22 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// <summary>Finds the condition that raised this alert. If only a PromQL rule decides the condition, or it has
     /// cleared, returns a cluster-wide placeholder of the same kind.</summary>
     public Condition? FindCondition(ClusterAnalysis analysis) =>
-        analysis.Diagnosis.Holding.FirstOrDefault(condition => ConditionFamilies.HasLabels(condition, Labels))
-        ?? Kind?.No;
+        analysis.Diagnosis.Holding.FirstOrDefault(condition =>
+            condition.Kind.Name == GetLabel("condition")
+            && condition.Subject
+                == new Subject(
+                    GetLabel("member"),
+                    GetLabel("peer"),
+                    GetLabel("host"),
+                    GetLabel("idc"),
+                    GetLabel("task"),
+                    GetLabel("disk_id")
+                )
+        ) ?? Kind?.No;
 
     /// <summary>Whether the alert stays pending for longer than <see cref="Outlook"/>. For example, a repaired disk may
     /// wait days for its replacement while the cluster is healthy.</summary>
     public bool IsLongPending(DateTimeOffset now) => FiresAt - now > Outlook;
+
+    private string GetLabel(string name) => Labels.GetValueOrDefault(name, "");
 }

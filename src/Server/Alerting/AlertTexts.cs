@@ -1,4 +1,3 @@
-using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
 
@@ -52,7 +51,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
             Query = Query,
             ExternalUrl = site.Page?.AbsoluteUri.TrimEnd('/') ?? "",
         };
-        var quoted = alert.Labels.Pairs.ToDictionary(label => label.Key, label => ShellText.Quote(label.Value));
+        var quoted = alert.Labels.Pairs.ToDictionary(label => label.Key, label => site.QuoteForShell(label.Value));
         var forShell = CreateContext(quoted, alert.Value, at, site.ExternalLabels) with
         {
             Query = text => RuleEvaluator.Query(quoted.Aggregate(text, Unquote), at),

@@ -43,10 +43,12 @@ internal sealed class ClusterRuleEvaluator(
     private readonly Dictionary<string, string> _memberNames = new(StringComparer.Ordinal);
     private AlertRules _readers = readers ?? rules;
 
+    public new AlertRules Rules => (AlertRules)base.Rules;
+
     /// <summary>The alerts of the latest result, including those that a more severe one replaces.</summary>
     public ImmutableArray<Alert> Shown { get; private set; } = [];
 
-    public AlertTemplateGlobals Site { get; set; } = AlertTemplateGlobals.None;
+    public AlertTemplateGlobals Site { get; set; } = SiteGlobals.Create(null, null);
 
     /// <summary>Whether a built-in alert cannot be evaluated, so an incident may go unnoticed.</summary>
     public bool IsImpaired =>
@@ -191,7 +193,14 @@ internal sealed class ClusterRuleEvaluator(
         var active = Active
             .Select(alert => (alert.Rule, Condition: alert.Labels["condition"]))
             .Distinct()
-            .SelectMany(alert => Rules.GetChain(alert.Rule, alert.Condition))
+            .SelectMany(alert =>
+                Rules.GetChain(
+                    alert.Rule,
+                    other =>
+                        alert.Condition.Length == 0
+                        || other.Labels.All(label => label.Key != "condition" || label.Value == alert.Condition)
+                )
+            )
             .ToHashSet();
         if (active.Count == 0)
         {
@@ -233,6 +242,9 @@ internal sealed class ClusterRuleEvaluator(
         labels[..count].Sort(static (x, y) => string.CompareOrdinal(x.Key, y.Key));
         return Store.Labels.Intern(labels[..count]);
     }
+
+    /// <summary>The alerts in the first format of the state file had no label condition.</summary>
+    protected override LabelSet GetFormerLabels(LabelSet labels) => labels.With("condition", "");
 
     private void Add(string metric, Span<KeyValuePair<string, string>> labels, int sample, double value)
     {

@@ -19,7 +19,7 @@ internal static class CompactRules
         select $"{level}:clustermgr_{name}",
     ];
 
-    public static string ReadText() => Assets.ReadText(File);
+    public static string ReadText() => EmbeddedFile.Read(File);
 
     /// <summary>The compact rules deliver tickets, but do not decide them. So an exporter that evaluates them also
     /// needs the built-in ticket rules.</summary>

@@ -12,6 +12,9 @@ internal static partial class CustomRules
     /// Prometheus, so the exporter ignores matchers on them.</summary>
     public const string SelectorComment = "# The series are selected by these labels: ";
 
+    /// <summary>The compact rules copy the first of these labels to the second.</summary>
+    public static readonly ImmutableArray<string> ClusterLabels = ["cluster", "cubefs_cluster"];
+
     private static readonly ImmutableArray<string> TargetLabels = ["job", "instance"];
 
     /// <summary>Validates the configured rules file and adds its errors and warnings to the result.</summary>
@@ -243,7 +246,7 @@ internal static partial class CustomRules
     /// can.</summary>
     private static string? FindProblem(Rule rule, List<Rule> all, ImmutableArray<string> missing) =>
         DirectRules.MixesSeries(rule, all, missing) ? "it combines exporter metrics with cluster metrics"
-        : !rule.Expression.KeepsCluster && !DirectRules.IsExporterRule(rule, all)
+        : !rule.Expression.Keeps(ClusterLabels) && !DirectRules.IsExporterRule(rule, all)
             ? "its result has no label cluster, or depends on several clusters, but clusters are evaluated separately"
         : null;
 }

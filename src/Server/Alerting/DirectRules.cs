@@ -47,7 +47,7 @@ internal static class DirectRules
         return rules with { PageSeverities = config.PageSeverities, AreBuiltIn = config.Rules is null };
     }
 
-    public static string ReadShippedText() => Assets.ReadText(ShippedFile);
+    public static string ReadShippedText() => EmbeddedFile.Read(ShippedFile);
 
     public static AlertRules SelectClusterRules(AlertRules rules) =>
         rules.Where(rule =>

@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Conditions;
-using Clustermgr.Client;
 using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Templates;
 
@@ -16,12 +14,6 @@ internal sealed record Rule(
     ImmutableArray<KeyValuePair<string, AlertTemplate>> Annotations
 )
 {
-    public string ShortName =>
-        Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal) ? Name[DirectRules.Prefix.Length..] : Name;
-
-    public ConditionKind? Kind { get; } =
-        ConditionKind.Find(LabelNames.ToSnakeCase(Name.Replace(DirectRules.Prefix, "", StringComparison.Ordinal)));
-
     /// <summary>The severity label as written in the rule, with templates unexpanded; empty if there is none.</summary>
     public string Severity => Labels.FirstOrDefault(label => label.Key == "severity").Value ?? "";
 

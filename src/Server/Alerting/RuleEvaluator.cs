@@ -4,13 +4,13 @@ using ClustermgrExporter.Alerting.Templates;
 namespace ClustermgrExporter.Alerting;
 
 /// <summary>Evaluates recording and alerting rules on a series store, with the semantics of Prometheus.</summary>
-internal class RuleEvaluator(AlertRules rules, SeriesStore store)
+internal class RuleEvaluator(RuleSet rules, SeriesStore store)
 {
     public const string Alerts = "ALERTS";
 
     private Dictionary<(Rule, LabelSet), ActiveAlert> _active = [];
 
-    public AlertRules Rules { get; private set; } = rules;
+    public RuleSet Rules { get; private set; } = rules;
 
     public SeriesStore Store => store;
 
@@ -43,7 +43,7 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
     }
 
     /// <summary>Replaces the rules. Keeps all samples, and the active alerts whose rule still exists.</summary>
-    protected void ReplaceRules(AlertRules next)
+    protected void ReplaceRules(RuleSet next)
     {
         var alerts = Active;
         (Rules, _active) = (next, []);
@@ -131,7 +131,7 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
             if (!_active.TryGetValue((rule, labels), out var alert))
             {
                 _active[(rule, labels)] = alert =
-                    AdoptLegacyAlert(rule, labels) ?? new(rule, labels, at.MonotonicSeconds);
+                    AdoptRestoredAlert(rule, labels) ?? new(rule, labels, at.MonotonicSeconds);
             }
             alert.Value = value;
             alert.KeepFiringSince = null;
@@ -192,11 +192,12 @@ internal class RuleEvaluator(AlertRules rules, SeriesStore store)
         );
     }
 
-    /// <summary>Adopts an alert restored from a state file older than version 1.0, which had no condition
-    /// label.</summary>
-    private ActiveAlert? AdoptLegacyAlert(Rule rule, LabelSet labels)
+    /// <summary>Returns the labels under which a restored alert may have been saved.</summary>
+    protected virtual LabelSet GetFormerLabels(LabelSet labels) => labels;
+
+    private ActiveAlert? AdoptRestoredAlert(Rule rule, LabelSet labels)
     {
-        var before = labels.With("condition", "");
+        var before = GetFormerLabels(labels);
         if (before == labels || !_active.Remove((rule, before), out var saved))
         {
             return null;

@@ -92,7 +92,7 @@ internal sealed class RuleMonitor : BackgroundService
                 Restore(config, senders);
             }
             await _outbox.UseAsync(config, senders);
-            _exporter.Site = AlertTemplateGlobals.Create(config, BaseUrl);
+            _exporter.Site = SiteGlobals.Create(config, BaseUrl);
             _configured.TrySetResult();
         }
         finally

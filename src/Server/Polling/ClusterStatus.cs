@@ -127,7 +127,8 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
         && Analysis.FindOwnIncident(own) is { } incident
         && alert.IncidentTitle == incident.Title
             ? Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? ""
-        : FindPage(alert) is { } page && page.Title == FindIncident(alert)?.Title ? page.Key.Subject
+        : FindPage(alert) is { } page && page.Title == FindIncident(alert)?.Title
+            ? (page.Key.Subject.Length > 0 ? $"{page.Key.Subject}." : "")
         : FindPage(alert) is { } other && FindIncident(alert) is not null ? $"{other.Title}."
         : alert.Sentence;
 

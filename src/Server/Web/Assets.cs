@@ -25,13 +25,6 @@ internal static class Assets
             ".svg" => "image/svg+xml",
             _ => "application/yaml; charset=utf-8",
         };
-        return new StaticResponse(type, Encoding.UTF8.GetBytes(ReadText(resource))).WriteAsync(context);
-    }
-
-    /// <param name="of">A type in the assembly that embeds the resource; default: this assembly.</param>
-    public static string ReadText(string resource, Type? of = null)
-    {
-        using var text = new StreamReader((of ?? typeof(Assets)).Assembly.GetManifestResourceStream(resource)!);
-        return text.ReadToEnd();
+        return new StaticResponse(type, Encoding.UTF8.GetBytes(EmbeddedFile.Read(resource))).WriteAsync(context);
     }
 }

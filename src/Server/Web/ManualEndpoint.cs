@@ -16,7 +16,7 @@ namespace ClustermgrExporter.Web;
 /// in Chinese. ?cluster=NAME fills that cluster's name and addresses into the commands.</summary>
 internal sealed partial class ManualEndpoint(string file, string telemetryPath, ClusterRegistry registry)
 {
-    private readonly Lazy<string> _html = new(() => Render(Assets.ReadText(file)));
+    private readonly Lazy<string> _html = new(() => Render(EmbeddedFile.Read(file)));
 
     private readonly Lazy<string> _chinese = new(() => Render(RunbookText.Read(isChinese: true)));
 

@@ -6,14 +6,14 @@ internal static class RunbookText
 
     public static string Read(bool isChinese)
     {
-        var english = Assets.ReadText(WebPaths.RunbooksFile);
+        var english = EmbeddedFile.Read(WebPaths.RunbooksFile);
         if (!isChinese)
         {
             return english;
         }
         // The Chinese file is in a subdirectory of docs/, so remove "../" from its links.
-        var chinese = Assets
-            .ReadText("runbooks.zh.md")
+        var chinese = EmbeddedFile
+            .Read("runbooks.zh.md")
             .Replace("](../runbooks.md#", "](#", StringComparison.Ordinal)
             .Replace("](../", "](", StringComparison.Ordinal);
         var translated = GetEntries(chinese);

@@ -89,7 +89,7 @@ internal sealed class AlertHarness : IDisposable
         var at = _cluster.CreateInstant(sample, Wall);
         _cluster.Evaluate(at, isComplete: up is not null);
         _sending.SetScraped(sends ? null : now);
-        _cluster.Site = AlertTemplateGlobals.Create(Config, new("http://exporter:19998/"));
+        _cluster.Site = SiteGlobals.Create(Config, new("http://exporter:19998/"));
         Shown = _cluster.GetResult(_cluster.Active, at, Wall).Alerts;
         Told.Receive(
             [

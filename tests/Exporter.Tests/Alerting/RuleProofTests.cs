@@ -40,7 +40,11 @@ public sealed partial class RuleProofTests
         List<string> expressions = [];
         while (expressions.Count < rules)
         {
-            if (writer.Write() is var text && PromQlParser.Parse(text).KeepsCluster && !expressions.Contains(text))
+            if (
+                writer.Write() is var text
+                && PromQlParser.Parse(text).Keeps(CustomRules.ClusterLabels)
+                && !expressions.Contains(text)
+            )
             {
                 expressions.Add(text);
             }

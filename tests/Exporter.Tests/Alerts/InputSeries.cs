@@ -163,7 +163,7 @@ internal sealed class InputSeries(TimeSpan interval)
 
         void AddTitles(ClusterRuleEvaluator evaluator, Instant at)
         {
-            evaluator.Site = AlertTemplateGlobals.Create(new() { Alertmanagers = [] }, new("http://exporter:19998/"));
+            evaluator.Site = SiteGlobals.Create(new() { Alertmanagers = [] }, new("http://exporter:19998/"));
             var messages = new AlertDispatcher().GetMessages(
                 evaluator,
                 at,

@@ -59,7 +59,7 @@ internal static class AlertingCommand
 
                 Example: clustermgr-exporter alerting template > /etc/alertmanager/clustermgr.tmpl
                 """,
-                _ => Assets.ReadText("clustermgr.tmpl", typeof(AlertingCommand))
+                _ => EmbeddedFile.Read("clustermgr.tmpl", typeof(AlertingCommand))
             ),
         };
     }

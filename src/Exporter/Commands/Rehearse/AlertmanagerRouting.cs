@@ -22,7 +22,7 @@ internal sealed record AlertmanagerRouting(ImmutableArray<AlertRoute> Routes, Im
         []
     );
 
-    public static AlertmanagerRouting LoadShipped() => Parse(Assets.ReadText(File, typeof(AlertmanagerRouting)));
+    public static AlertmanagerRouting LoadShipped() => Parse(EmbeddedFile.Read(File, typeof(AlertmanagerRouting)));
 
     public static AlertmanagerRouting Parse(string text)
     {

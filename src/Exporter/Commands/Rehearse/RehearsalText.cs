@@ -1,3 +1,4 @@
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Terminal;
 using ClustermgrSimulator.Scenarios;
 

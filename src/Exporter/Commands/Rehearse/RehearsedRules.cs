@@ -13,7 +13,7 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
     public static readonly TimeSpan Interval = RuleMonitor.Interval;
 
     private readonly SampleTimes _times = new();
-    private readonly AlertTemplateGlobals _site = AlertTemplateGlobals.Create(site.Alerting, page);
+    private readonly AlertTemplateGlobals _site = SiteGlobals.Create(site.Alerting, page);
     private ClusterRuleEvaluator? _evaluator;
 
     /// <param name="age">Monotonic time since the start of the rehearsal.</param>

@@ -103,7 +103,7 @@ internal static partial class DashboardsCommand
 
     private static string Render(string name, ShippedOptions options)
     {
-        var text = Assets.ReadText($"dashboards/{name}.json", typeof(DashboardsCommand));
+        var text = EmbeddedFile.Read($"dashboards/{name}.json", typeof(DashboardsCommand));
         if (options.Selector is not null || !options.Severities.IsEmpty)
         {
             var dashboard = JsonNode.Parse(text)!;

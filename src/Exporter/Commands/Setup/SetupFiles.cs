@@ -73,7 +73,7 @@ internal sealed record SetupFiles(
                 (DirectRules.ShippedFile, CompactRules.ReadText()),
                 .. DashboardsCommand
                     .Names.Select(name => $"dashboards/{name}.json")
-                    .Select(file => (file, Assets.ReadText(file, typeof(SetupFiles)))),
+                    .Select(file => (file, EmbeddedFile.Read(file, typeof(SetupFiles)))),
             ];
 
     public string DescribeNextSteps()

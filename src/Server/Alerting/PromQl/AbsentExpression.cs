@@ -5,7 +5,7 @@ internal sealed class AbsentExpression(Expression operand) : Expression
 {
     public override IEnumerable<Expression> Parts => [operand];
 
-    public override bool KeepsCluster => false;
+    public override bool Keeps(ImmutableArray<string> labels) => false;
 
     public override List<Element> EvaluateVector(Instant at) =>
         operand.EvaluateVector(at).Count > 0

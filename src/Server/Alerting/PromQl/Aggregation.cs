@@ -16,7 +16,7 @@ internal sealed class Aggregation(string operation, Grouping by, Expression oper
         "count_values",
     ];
 
-    public override bool KeepsCluster => operand.KeepsCluster && ClusterLabels.Any(by.Keeps);
+    public override bool Keeps(ImmutableArray<string> labels) => operand.Keeps(labels) && labels.Any(by.Keeps);
 
     public override IEnumerable<Expression> Parts => k is null ? [operand] : [operand, k];
 

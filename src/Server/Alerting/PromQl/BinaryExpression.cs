@@ -14,8 +14,8 @@ internal sealed class BinaryExpression(
 
     public override bool IsScalar { get; } = left.IsScalar && right.IsScalar;
 
-    public override bool KeepsCluster =>
-        base.KeepsCluster && (left.IsScalar || right.IsScalar || ClusterLabels.Any(matching.By.Keeps));
+    public override bool Keeps(ImmutableArray<string> labels) =>
+        base.Keeps(labels) && (left.IsScalar || right.IsScalar || labels.Any(matching.By.Keeps));
 
     public override IEnumerable<Expression> Parts => [left, right];
 

@@ -9,10 +9,11 @@ internal abstract class Expression
 
     public virtual bool IsScalar => false;
 
-    /// <summary>Whether every result element has a cluster label and depends only on that cluster's series. Such an
-    /// expression can be evaluated separately for each cluster.</summary>
-    public virtual bool KeepsCluster =>
-        Parts.Any(part => !part.IsScalar) && Parts.All(part => part.IsScalar || part.KeepsCluster);
+    /// <summary>Whether each result depends only on series with the same value of a label, and keeps that value. Such
+    /// an expression can be evaluated separately for each value.</summary>
+    /// <param name="labels">The label, followed by the labels that may hold a copy of it.</param>
+    public virtual bool Keeps(ImmutableArray<string> labels) =>
+        Parts.Any(part => !part.IsScalar) && Parts.All(part => part.IsScalar || part.Keeps(labels));
 
     public virtual IEnumerable<Expression> Parts => [];
 
@@ -22,7 +23,4 @@ internal abstract class Expression
         throw new InvalidOperationException("a number is not a vector");
 
     public IEnumerable<Expression> All() => Parts.SelectMany(part => part.All()).Prepend(this);
-
-    /// <summary>The labels that name a cluster. The compact rules copy the first to the second.</summary>
-    protected static ImmutableArray<string> ClusterLabels { get; } = ["cluster", "cubefs_cluster"];
 }

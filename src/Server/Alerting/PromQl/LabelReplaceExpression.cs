@@ -8,8 +8,8 @@ internal sealed class LabelReplaceExpression(
     Func<string, string?> replace
 ) : Expression
 {
-    public override bool KeepsCluster =>
-        (destination != "cluster" || ClusterLabels.Contains(source)) && operand.KeepsCluster;
+    public override bool Keeps(ImmutableArray<string> labels) =>
+        (destination != labels[0] || labels.Contains(source)) && operand.Keeps(labels);
 
     public override IEnumerable<Expression> Parts => [operand];
 

@@ -8,7 +8,7 @@ internal sealed class Selector(string metric, ImmutableArray<Matcher> matchers, 
 
     public string Metric => metric;
 
-    public override bool KeepsCluster => true;
+    public override bool Keeps(ImmutableArray<string> labels) => true;
 
     public ImmutableArray<Matcher> Matchers => matchers;
 

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Alerting.PromQl;
 /// <summary>The PromQL set operators: and, or, unless.</summary>
 internal sealed class SetExpression(string operation, Expression left, Expression right, Grouping by) : Expression
 {
-    public override bool KeepsCluster => base.KeepsCluster && ClusterLabels.Any(by.Keeps);
+    public override bool Keeps(ImmutableArray<string> labels) => base.Keeps(labels) && labels.Any(by.Keeps);
 
     public override IEnumerable<Expression> Parts => [left, right];
 

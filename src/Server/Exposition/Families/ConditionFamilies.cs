@@ -150,12 +150,6 @@ internal static class ConditionFamilies
         ),
     ];
 
-    public static bool HasLabels(Condition condition, IReadOnlyDictionary<string, string> labels) =>
-        Labels
-            .Split(' ')
-            .Zip(GetLabels(condition))
-            .All(label => labels.GetValueOrDefault(label.First, "") == label.Second);
-
     private static long ToNumber(Impact impact) => 1 + (long)Impact.None - (long)impact;
 
     private static string[] GetLabels(Condition condition)

@@ -6,7 +6,7 @@ internal sealed class Language(string code, Func<string[]> readLines)
 {
     public static readonly Language English = new("en", () => []);
 
-    public static readonly Language Chinese = new("zh", () => Assets.ReadText("zh.txt").Split('\n'));
+    public static readonly Language Chinese = new("zh", () => EmbeddedFile.Read("zh.txt").Split('\n'));
 
     private readonly Lazy<Dictionary<string, string>> _table = new(() =>
         readLines()

@@ -1,0 +1,18 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Client;
+
+namespace ClustermgrExporter.Alerting;
+
+/// <summary>What the name of a rule means in this exporter.</summary>
+internal static class RuleNames
+{
+    extension(Rule rule)
+    {
+        public string ShortName =>
+            rule.Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal)
+                ? rule.Name[DirectRules.Prefix.Length..]
+                : rule.Name;
+
+        public ConditionKind? Kind => ConditionKind.Find(LabelNames.ToSnakeCase(rule.ShortName));
+    }
+}
