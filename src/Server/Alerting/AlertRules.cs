@@ -1,8 +1,9 @@
 using Clustermgr.Analysis;
-using ClustermgrExporter.Alerting.PromQl;
-using ClustermgrExporter.Alerting.Templates;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
+using ClustermgrExporter.RuleEngine.Templates;
 
 namespace ClustermgrExporter.Alerting;
 

@@ -1,7 +1,8 @@
 using Clustermgr.Analysis;
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Exposition;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Alerting;

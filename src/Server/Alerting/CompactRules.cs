@@ -1,3 +1,4 @@
+using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Alerting;

@@ -2,6 +2,7 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;
 

@@ -1,8 +1,9 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
 using Microsoft.Extensions.Hosting;
 
 namespace ClustermgrExporter.Alerting;

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
+using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting;
 

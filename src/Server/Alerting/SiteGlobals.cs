@@ -1,5 +1,6 @@
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting;
 

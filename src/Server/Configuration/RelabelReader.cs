@@ -1,6 +1,6 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Configuration;
 

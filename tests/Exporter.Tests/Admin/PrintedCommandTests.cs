@@ -1,5 +1,6 @@
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Documents;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
 
 namespace ClustermgrExporter.Tests.Admin;
 

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Tests.Admin;
 
 namespace ClustermgrExporter.Tests.Alerting;

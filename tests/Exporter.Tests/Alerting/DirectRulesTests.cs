@@ -1,5 +1,5 @@
-using ClustermgrExporter.Alerting.PromQl;
-using ClustermgrExporter.Alerting.Templates;
+using ClustermgrExporter.RuleEngine.PromQl;
+using ClustermgrExporter.RuleEngine.Templates;
 
 namespace ClustermgrExporter.Tests.Alerting;
 

@@ -1,3 +1,5 @@
+using ClustermgrExporter.RuleEngine;
+
 namespace ClustermgrExporter.Tests.Alerting;
 
 /// <summary>Tests when the exporter sends alerts, including across restarts and wall-clock changes.</summary>

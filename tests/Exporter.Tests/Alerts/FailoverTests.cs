@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Alerts;

@@ -1,4 +1,5 @@
-using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
 
 namespace ClustermgrExporter.Tests.Alerts;
 

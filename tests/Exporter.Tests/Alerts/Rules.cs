@@ -1,3 +1,5 @@
+using ClustermgrExporter.RuleEngine;
+
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>A set of rules that can be run with promtool.</summary>

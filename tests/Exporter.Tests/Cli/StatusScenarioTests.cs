@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Tests.Exposition;

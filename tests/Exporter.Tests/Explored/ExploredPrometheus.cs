@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting.PromQl;
+using ClustermgrExporter.RuleEngine.PromQl;
 
 namespace ClustermgrExporter.Tests.Explored;
 

@@ -1,5 +1,6 @@
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,7 +1,7 @@
 using Clustermgr.Configuration;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Polling;
+using ClustermgrExporter.RuleEngine;
 using ClustermgrSimulator;
 using ClustermgrSimulator.Network;
 using ClustermgrSimulator.Scenarios;

@@ -1,7 +1,8 @@
 using Clustermgr.Analysis;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

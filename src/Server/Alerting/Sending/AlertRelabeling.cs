@@ -1,3 +1,5 @@
+using ClustermgrExporter.RuleEngine;
+
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>One entry of alert_relabel_configs, with the same meaning as in Prometheus.</summary>

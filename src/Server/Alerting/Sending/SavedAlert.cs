@@ -1,3 +1,5 @@
+using ClustermgrExporter.RuleEngine;
+
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <param name="Offered">Whether the alert was sent to Alertmanager.</param>

@@ -1,5 +1,6 @@
-using ClustermgrExporter.Alerting.PromQl;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
 
 namespace ClustermgrExporter.Alerting.Sending;
 

@@ -1,3 +1,5 @@
+using ClustermgrExporter.RuleEngine;
+
 namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
 public sealed class RehearsedRulesTests

@@ -1,3 +1,5 @@
+using ClustermgrExporter.RuleEngine;
+
 namespace ClustermgrExporter.Tests.Cli.Rehearsing;
 
 /// <summary>A rehearsal takes all its delays and inhibitions from the shipped rules and the Alertmanager

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting.Templates;
+using ClustermgrExporter.RuleEngine.Templates;
 using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 
 namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;

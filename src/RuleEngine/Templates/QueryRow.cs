@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.RuleEngine.Templates;
+
+internal sealed record QueryRow(IReadOnlyDictionary<string, string> Labels, double Value);

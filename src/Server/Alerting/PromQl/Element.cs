@@ -1,4 +1,0 @@
-namespace ClustermgrExporter.Alerting.PromQl;
-
-/// <summary>One element of an instant vector. The metric name is dropped, because no rule reads it.</summary>
-internal readonly record struct Element(LabelSet Labels, double Value);

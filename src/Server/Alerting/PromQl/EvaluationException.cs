@@ -1,4 +1,0 @@
-namespace ClustermgrExporter.Alerting.PromQl;
-
-/// <summary>An expression cannot be evaluated, for example because two series match where one is required.</summary>
-internal sealed class EvaluationException(string message) : Exception(message);

@@ -1,6 +1,0 @@
-namespace ClustermgrExporter.Alerting.PromQl;
-
-internal sealed record Matching(Grouping By, bool IsGroupLeft)
-{
-    public static readonly Matching AllLabels = new(new Grouping([], keeps: false), false);
-}

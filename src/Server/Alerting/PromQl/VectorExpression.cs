@@ -1,8 +1,0 @@
-namespace ClustermgrExporter.Alerting.PromQl;
-
-internal sealed class VectorExpression(Expression number) : Expression
-{
-    public override IEnumerable<Expression> Parts => [number];
-
-    public override List<Element> EvaluateVector(Instant at) => [new(at.Store.Labels.Empty, number.EvaluateScalar(at))];
-}

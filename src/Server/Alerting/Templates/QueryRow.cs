@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Alerting.Templates;
-
-internal sealed record QueryRow(IReadOnlyDictionary<string, string> Labels, double Value);
