@@ -1,5 +1,5 @@
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Hosting;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Tests;
 

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.RuleEngine.Templates;

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Telemetry;

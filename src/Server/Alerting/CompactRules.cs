@@ -1,5 +1,5 @@
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Alerting;
 

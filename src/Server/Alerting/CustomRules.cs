@@ -1,6 +1,7 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Telemetry;
 

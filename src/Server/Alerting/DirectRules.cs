@@ -4,7 +4,6 @@ using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Alerting;
 

@@ -1,5 +1,4 @@
 using Clustermgr.Client;
-using ClustermgrExporter.Alerting.Sending;
 
 namespace ClustermgrExporter.Configuration;
 

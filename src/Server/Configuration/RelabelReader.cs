@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Configuration;

@@ -3,7 +3,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Documents;

@@ -4,6 +4,7 @@ using Clustermgr.Timing;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Storage;
 using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Polling;

@@ -4,10 +4,9 @@ using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Hosts;
 using ClustermgrExporter.Access;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Polling.History;
-using ClustermgrExporter.Storage;
+using ClustermgrExporter.Polling.Saved;
 
 namespace ClustermgrExporter.Polling;
 

@@ -4,7 +4,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling;
 

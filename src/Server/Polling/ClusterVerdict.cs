@@ -1,6 +1,5 @@
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling;
 

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Telemetry;
 

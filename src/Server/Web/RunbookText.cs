@@ -1,3 +1,5 @@
+using ClustermgrExporter.Configuration;
+
 namespace ClustermgrExporter.Web;
 
 internal static class RunbookText

@@ -1,6 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web;

@@ -1,4 +1,5 @@
 using ClustermgrExporter.Discovery;
+using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Tests.Exposition;
 
 namespace ClustermgrExporter.Tests.Alerts;

@@ -1,5 +1,5 @@
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Html;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Web;
 using Serilog.Events;

@@ -1,4 +1,5 @@
 using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.History;

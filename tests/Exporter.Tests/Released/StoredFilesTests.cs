@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.Polling.History;
-using ClustermgrExporter.Storage;
+using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Explored;
 using ClustermgrSimulator;

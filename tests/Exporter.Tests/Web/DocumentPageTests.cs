@@ -1,3 +1,4 @@
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Tests.Web;

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Admin;

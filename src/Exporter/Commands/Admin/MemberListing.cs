@@ -4,7 +4,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Reports;
 

@@ -3,7 +3,6 @@ using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Commands.Rehearse;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Alerting;
 

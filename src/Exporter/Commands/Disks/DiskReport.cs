@@ -5,7 +5,6 @@ using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Status;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Reports;
 

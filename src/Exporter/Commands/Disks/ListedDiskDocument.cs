@@ -1,7 +1,6 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Commands.Disks;
 

@@ -1,5 +1,4 @@
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Commands.Rehearse;

@@ -1,4 +1,5 @@
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Terminal;
 using ClustermgrSimulator.Scenarios;

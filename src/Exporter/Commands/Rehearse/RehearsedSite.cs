@@ -1,6 +1,7 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Commands.Rehearse;

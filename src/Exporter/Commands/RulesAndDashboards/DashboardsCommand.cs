@@ -2,7 +2,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

@@ -1,5 +1,6 @@
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

@@ -3,6 +3,7 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Storage;
 

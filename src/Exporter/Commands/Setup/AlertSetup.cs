@@ -4,6 +4,7 @@ using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -2,7 +2,6 @@ using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Commands.RulesAndDashboards;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.Status;

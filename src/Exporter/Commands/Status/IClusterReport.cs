@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Volumes;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Reports;
 

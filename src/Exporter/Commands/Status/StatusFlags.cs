@@ -1,6 +1,6 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.Status;
 

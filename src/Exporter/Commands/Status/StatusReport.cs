@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Reports;
 

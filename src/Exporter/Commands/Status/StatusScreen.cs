@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Status;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Analysis.Incidents;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Reports;
 

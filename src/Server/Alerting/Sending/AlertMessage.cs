@@ -1,6 +1,5 @@
 using System.Net.Http.Headers;
 using System.Text.Json.Nodes;
-using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Alerting.Sending;
 

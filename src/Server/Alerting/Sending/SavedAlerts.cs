@@ -1,4 +1,5 @@
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 

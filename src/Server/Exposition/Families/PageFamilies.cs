@@ -3,8 +3,8 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

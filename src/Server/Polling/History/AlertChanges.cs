@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 

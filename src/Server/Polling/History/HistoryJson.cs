@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Incidents;
-using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Polling.History;
 

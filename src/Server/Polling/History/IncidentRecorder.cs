@@ -4,7 +4,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
-using ClustermgrExporter.Alerting;
 
 namespace ClustermgrExporter.Polling.History;
 

@@ -1,5 +1,4 @@
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web.Api;
 

@@ -1,5 +1,4 @@
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Web.Api;

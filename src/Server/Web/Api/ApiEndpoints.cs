@@ -1,5 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
-using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Web.Api;
 

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Web.Api;

@@ -1,7 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
 

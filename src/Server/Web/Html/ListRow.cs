@@ -4,7 +4,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Reports;
 

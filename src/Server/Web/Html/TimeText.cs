@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Documents;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web.Reports;

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Api;

@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Polling;
 
 /// <summary>A pending or firing alert of a cluster, with its rendered texts. The rules that raise alerts are in
 /// alerts/clustermgr.rules.yaml.</summary>

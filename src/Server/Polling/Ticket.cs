@@ -1,6 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Polling;
 
 /// <summary>A ticket as it is exported for the compact rules.</summary>
 /// <param name="TakenAt">When the alert's texts were taken.</param>

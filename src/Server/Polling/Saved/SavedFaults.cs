@@ -8,7 +8,7 @@ using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 
-namespace ClustermgrExporter.Storage;
+namespace ClustermgrExporter.Polling.Saved;
 
 /// <summary>The faults of a cluster that a new process could not find again. Times are wall-clock times.</summary>
 /// <param name="FailedAt">When each failed disk was first seen; null if the disks were never listed.</param>

@@ -1,6 +1,6 @@
 using ClustermgrExporter.RuleEngine;
 
-namespace ClustermgrExporter.Alerting.Sending;
+namespace ClustermgrExporter.Configuration;
 
 /// <summary>One entry of alert_relabel_configs, with the same meaning as in Prometheus.</summary>
 /// <param name="Sources">The labels whose values are joined with the separator and matched against the pattern.</param>

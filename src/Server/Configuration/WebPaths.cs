@@ -1,4 +1,6 @@
-namespace ClustermgrExporter.Web;
+using ClustermgrExporter.Web;
+
+namespace ClustermgrExporter.Configuration;
 
 internal static class WebPaths
 {

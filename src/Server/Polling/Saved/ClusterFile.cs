@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Storage;
 
-namespace ClustermgrExporter.Storage;
+namespace ClustermgrExporter.Polling.Saved;
 
 /// <summary>A file with what is known of all clusters. It is restored before the pollers start, and written when its
 /// content has changed. An unreadable file is never written.</summary>

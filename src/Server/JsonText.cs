@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Documents;
+namespace ClustermgrExporter;
 
 /// <summary>Formats values that are strings in JSON. Documents hold these strings directly, because JSON converters
 /// would need source-generated metadata that adds a tenth to the binary size and memory use.</summary>

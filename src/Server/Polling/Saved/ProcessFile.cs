@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Storage;
 
-namespace ClustermgrExporter.Storage;
+namespace ClustermgrExporter.Polling.Saved;
 
 internal sealed record ProcessDocument(int Version, ImmutableArray<ProcessList> Lists);
 

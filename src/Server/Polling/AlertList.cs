@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.Polling;
 
 /// <param name="Alerts">Pages before tickets, each in rule order, which puts causes before consequences.</param>
 /// <param name="Failure">Why a rule could not be evaluated; empty if all rules were evaluated.</param>

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace ClustermgrExporter.Storage;
+namespace ClustermgrExporter.Polling.Saved;
 
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
