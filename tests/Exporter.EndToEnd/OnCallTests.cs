@@ -11,18 +11,19 @@ public sealed class OnCallTests
     {
         await using var cluster = LocalCluster.Start();
         var address = $"127.0.0.1:{await FreePorts.FindAsync(1)}";
-        await using var exporter = await ExporterProcess.StartAsync(
-            [.. cluster.Flags, $"--rules.file={Site.CompactRules}", $"--web.listen-address={address}"],
-            Ct
-        );
-        await exporter.ReadyAsync(Ct);
+        await using var exporter = ProgramUnderTest.Start([
+            .. cluster.Flags,
+            $"--rules.file={Site.CompactRules}",
+            $"--web.listen-address={address}",
+        ]);
+        using var http = new HttpClient { BaseAddress = new($"http://{address}") };
         SimulatorCommands.Execute(cluster.Simulated, "disk 5 broken");
 
         var page = await Eventually.FindAsync(
             AlertChain.Patience,
             "the page is shown",
             async stop =>
-                await exporter.TextAsync("/", stop) is var html
+                await http.GetStringAsync("/", stop) is var html
                 && html.Contains("<b>DiskBroken</b>", StringComparison.Ordinal)
                     ? html
                     : null,
@@ -35,7 +36,7 @@ public sealed class OnCallTests
         Assert.Matches($"disk show 5 --watch [^<]* --exporter=http://{address}<", page);
         Assert.Matches(
             $"clustermgr_command_info.* --exporter=http://{address}\"",
-            await exporter.TextAsync("/metrics", Ct)
+            await http.GetStringAsync("/metrics", Ct)
         );
     }
 

@@ -76,6 +76,15 @@ public sealed class IncidentRecorderTests : IDisposable
     }
 
     [Fact]
+    public void ADeadAccessServiceIsAnIncidentFromBeforeItsPage()
+    {
+        _recorded.Run(150, "service ACCESS off");
+
+        var analysis = _recorded.Polled.Registry.Statuses.Single().Analysis;
+        Assert.True(analysis.Incidents[0].Since <= analysis.Paging.Open[0].Since);
+    }
+
+    [Fact]
     public void ADeadBlobnodePromisesThatWritesResumeOnlyIfTheyFail()
     {
         _recorded.Run(60, "host 1 off");

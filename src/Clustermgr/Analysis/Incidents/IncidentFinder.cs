@@ -18,6 +18,7 @@ internal static class IncidentFinder
         ConditionKind.NoLeader,
         ConditionKind.MemberHangs,
         ConditionKind.ProxiesDown,
+        ConditionKind.AccessUnresponsive,
         ConditionKind.DiskHung,
     ];
 
