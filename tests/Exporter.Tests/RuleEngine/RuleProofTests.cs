@@ -1,6 +1,6 @@
 using ClustermgrExporter.RuleEngine.PromQl;
 
-namespace ClustermgrExporter.Tests.Alerting;
+namespace ClustermgrExporter.Tests.RuleEngine;
 
 /// <summary>Compares the exporter's evaluator with promtool on random expressions over two clusters. The results must
 /// be equal, although the exporter evaluates each cluster separately.</summary>

@@ -1,6 +1,6 @@
 using ClustermgrExporter.RuleEngine.PromQl;
 
-namespace ClustermgrExporter.Tests.Alerting;
+namespace ClustermgrExporter.Tests.RuleEngine;
 
 /// <summary>Generates random PromQL expressions over the series a to d, using only syntax that the exporter's evaluator
 /// supports.</summary>
