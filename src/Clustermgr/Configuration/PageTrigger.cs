@@ -1,30 +1,144 @@
+using System.Runtime.CompilerServices;
+using Clustermgr.Client;
+
 namespace Clustermgr.Configuration;
 
-/// <summary>A reason to page, with its own delay. The names are the keys of paging.delays.</summary>
-public enum PageTrigger
+/// <summary>The catalog of reasons to page. Each is a key of paging.delays, and a row in docs/alerting.md.</summary>
+public sealed class PageTrigger
 {
-    ClusterBlind,
-    QuorumLost,
-    NoLeader,
-    LeaderFlapping,
-    MemberHangs,
-    MemberIsolated,
-    NoQuorumMargin,
-    ApplyStalled,
-    TwoLeadersInOneTerm,
-    LeaderDisagreement,
-    CanaryFails,
-    RequestsFail,
-    AccessDown,
-    ClientsCannotWrite,
-    ProxiesDown,
-    NoAllocatableVolumes,
-    ExpiredSurge,
-    BrokenInTwoIdcs,
-    VolumeAtRisk,
-    DiskBroken,
-    DiskHung,
-    SchedulerLeaderDown,
-    RepairOffWithBrokenDisks,
-    RepairHasNoTarget,
+    private static readonly List<PageTrigger> Declared = [];
+
+    public static readonly PageTrigger ClusterBlind = new(60, "longer than the restart of a process")
+    {
+        Page = PageKind.QuorumDown,
+        IsOutage = true,
+        Tolerance = default,
+    };
+    public static readonly PageTrigger QuorumLost = new(10, "a new leader can pause that long")
+    {
+        Page = PageKind.QuorumDown,
+        IsOutage = true,
+        Tolerance = default,
+    };
+    public static readonly PageTrigger NoLeader = new(45, "a normal failover takes up to 36 s")
+    {
+        Page = PageKind.QuorumDown,
+        IsOutage = true,
+        Tolerance = default,
+    };
+    public static readonly PageTrigger LeaderFlapping = new(
+        120,
+        "repeated periods without a leader add up. A rolling restart has up to 108 s of them"
+    )
+    {
+        Tolerance = TimeSpan.FromSeconds(150),
+    };
+    public static readonly PageTrigger MemberHangs = new(15, "blocked heartbeats can stop writes within 40 s")
+    {
+        Page = PageKind.MemberFault,
+        IsOutage = true,
+        Tolerance = default,
+        ClassicDelay = TimeSpan.FromSeconds(20),
+    };
+    public static readonly PageTrigger MemberIsolated = new(
+        30,
+        "only the time in which the partitioned member rejects clients counts"
+    )
+    {
+        ClassicDelay = TimeSpan.FromMinutes(2),
+    };
+    public static readonly PageTrigger ProxiesDown = new(60, "longer than the restart of a process")
+    {
+        Page = PageKind.SomeClientsFail,
+        IsOutage = true,
+        ClassicDelay = TimeSpan.FromMinutes(2),
+    };
+    public static readonly PageTrigger NoQuorumMargin = new(600, "longer than a reboot")
+    {
+        Page = PageKind.MemberFault,
+    };
+    public static readonly PageTrigger ApplyStalled = new(300, "longer than a pause of a busy member")
+    {
+        Page = PageKind.MemberFault,
+    };
+    public static readonly PageTrigger LeaderDisagreement = new(60, "longer than the restart of a process")
+    {
+        Page = PageKind.MemberFault,
+        Tolerance = default,
+    };
+    public static readonly PageTrigger TwoLeadersInOneTerm = new(0, "the metadata may be diverging")
+    {
+        Page = PageKind.DataAtRisk,
+    };
+    public static readonly PageTrigger CanaryFails = new(0, "the canary has already failed twice");
+    public static readonly PageTrigger RequestsFail = new(
+        45,
+        "longer than a burst of errors. Bursts less than two minutes apart add up"
+    )
+    {
+        Tolerance = TimeSpan.FromMinutes(2),
+    };
+    public static readonly PageTrigger AccessDown = new(45, "longer than the restart of an access service");
+    public static readonly PageTrigger ClientsCannotWrite = new(
+        75,
+        "for failures inferred from the members. It does not begin again if another cause is blamed meanwhile"
+    )
+    {
+        ClassicDelay = default,
+    };
+    public static readonly PageTrigger NoAllocatableVolumes = new(
+        300,
+        "the proxies keep writing to the volumes that they hold"
+    )
+    {
+        Page = PageKind.OutOfSpace,
+        IsOutage = true,
+    };
+    public static readonly PageTrigger ExpiredSurge = new(420, "longer than clustermgr's refresh of disk status");
+    public static readonly PageTrigger BrokenInTwoIdcs = new(600, "longer than a reboot");
+    public static readonly PageTrigger VolumeAtRisk = new(300, "longer than the restart of a blobnode");
+    public static readonly PageTrigger DiskBroken = new(
+        0,
+        "a repair can end within seconds, so you cannot set this above 1m"
+    );
+    public static readonly PageTrigger DiskHung = new(0, "the disk has already been stalled for 30 s");
+    public static readonly PageTrigger SchedulerLeaderDown = new(120, "counts only while a disk waits for repair");
+    public static readonly PageTrigger RepairOffWithBrokenDisks = new(900, "the disk has already paged as DiskBroken");
+    public static readonly PageTrigger RepairHasNoTarget = new(900, "the disk has already paged as DiskBroken");
+
+    /// <param name="why">The reason for the default delay, as the manual gives it.</param>
+    private PageTrigger(int seconds, string why, [CallerMemberName] string name = "")
+    {
+        (Name, Key, Why) = (name, LabelNames.ToSnakeCase(name), why);
+        ClassicDelay = Delay = TimeSpan.FromSeconds(seconds);
+        Declared.Add(this);
+    }
+
+    public static IReadOnlyList<PageTrigger> All => Declared;
+
+    public string Name { get; }
+
+    public string Key { get; }
+
+    public string Why { get; }
+
+    /// <summary>How long the fault must last, unless the configuration says otherwise.</summary>
+    public TimeSpan Delay { get; }
+
+    /// <summary>The `for` of the classic alert with this name, which is frozen.</summary>
+    public TimeSpan ClassicDelay { get; private init; }
+
+    /// <summary>How long the fault may pause without starting its delay again.</summary>
+    public TimeSpan Tolerance { get; private init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>If set, the condition with this name pages: as its cause does, or else as this page. Null if
+    /// Analysis/Paging has code that finds the fault.</summary>
+    public PageKind? Page { get; private init; }
+
+    /// <summary>Whether the condition means that clients fail, or soon will.</summary>
+    public bool IsOutage { get; private init; }
+
+    public static PageTrigger? Find(string? name) => Declared.Find(trigger => trigger.Name == name);
+
+    public override string ToString() => Name;
 }

@@ -43,8 +43,8 @@ internal static class PagingReader
     }
 
     private static IEnumerable<KeyValuePair<PageTrigger, TimeSpan>> ReadDelays(ConfigSection delays) =>
-        from trigger in Enum.GetValues<PageTrigger>()
-        let delay = delays.DurationOrOff(LabelNames.ToLabel(trigger))
+        from trigger in PageTrigger.All
+        let delay = delays.DurationOrOff(trigger.Key)
         where delay is not null
         select KeyValuePair.Create(trigger, delay.Value);
 

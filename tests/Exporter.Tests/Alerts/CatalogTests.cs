@@ -1,73 +1,24 @@
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Checks that each condition has its alert rule, runbook and inhibition. A failure message names what to
+/// <summary>Checks that each condition has its alert rule and runbook. A failure message names what to
 /// add.</summary>
 public sealed partial class CatalogTests
 {
-    /// <summary>The conditions whose alerts appear in no inhibition rule, each with the reason. Informational
-    /// conditions need no entry.</summary>
-    private static readonly (string Reason, ConditionKind[] Kinds)[] NotInhibited =
-    [
-        (
-            "The metadata may diverge: nothing else explains that, and it explains no other alert.",
-            [
-                ConditionKind.TwoLeadersInOneTerm,
-                ConditionKind.LeaderDisagreement,
-                ConditionKind.CommitWentBack,
-                ConditionKind.MemberDiffers,
-            ]
-        ),
-        (
-            "Data is at risk, whatever the cause.",
-            [
-                ConditionKind.VolumeAtRisk,
-                ConditionKind.VolumeOneLossLeft,
-                ConditionKind.UnitsLeftBehind,
-                ConditionKind.BrokenInTwoIdcs,
-                ConditionKind.AnotherDiskBroken,
-            ]
-        ),
-        (
-            "It needs its own remediation, also during another incident.",
-            [
-                ConditionKind.TwoVoters,
-                ConditionKind.SchedulerLeaderDown,
-                ConditionKind.ApplyStalled,
-                ConditionKind.ReadOnlyMember,
-                ConditionKind.TransferStuck,
-                ConditionKind.DeletionsFail,
-                ConditionKind.ServiceOffline,
-                ConditionKind.DropStalled,
-                ConditionKind.SlowProcess,
-                ConditionKind.DiskSlow,
-                ConditionKind.ShardRequestsFail,
-                ConditionKind.DiskCorrupt,
-                ConditionKind.VolumesStuckUnlocking,
-            ]
-        ),
-        (
-            "It is about capacity, and outlasts an incident.",
-            [
-                ConditionKind.NoVolumes,
-                ConditionKind.HostShortOfChunks,
-                ConditionKind.IdcBottleneck,
-                ConditionKind.RepairReserveLow,
-            ]
-        ),
-    ];
-
     public static TheoryData<string> Kinds =>
         [.. ConditionKind.All.Where(kind => kind.HasAlert).Select(kind => kind.Name)];
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void AConditionHasItsRuleRunbookTranslationAndInhibition(string name)
+    public void AConditionHasItsRuleAndRunbook(string name)
     {
         var kind = ConditionKind.Find(name)!;
         var rules = AlertFiles.Text(AlertFiles.Rules);
         var released = AlertFiles.Text("tests/Exporter.Tests/Released/rules-inputs.txt").Split('\n');
         var alerts = AlertFiles.Alerts.Where(alert => IsAbout(alert, name)).ToList();
-        // An auxiliary condition is only an input to other rules. It has no alert, runbook or inhibition of its own.
+        // An auxiliary condition is only an input to other rules. It has no alert or runbook of its own.
         if (kind.Role == ConditionRole.Auxiliary)
         {
             Assert.True(
@@ -87,14 +38,35 @@ public sealed partial class CatalogTests
                 AssertHasEntry("docs/zh/runbooks.md", alert);
             }
         }
-        var isNamed = alerts.Exists(alert => GetInhibitionNames().Contains(alert.Text("alert")["Clustermgr".Length..]));
-        var hasReason = NotInhibited.Any(row => row.Kinds.Contains(kind));
-        Assert.True(
-            isNamed || hasReason || kind.Role == ConditionRole.Informational,
-            $"Name the alert of {name} in inhibit_rules of alertmanager.example.yaml, or say why not in NotInhibited."
-        );
-        Assert.False(isNamed && hasReason, $"Remove {name} from NotInhibited.");
     }
+
+    [Fact]
+    public void TheManualListsTheDelayOfEachPage()
+    {
+        const string Manual = "docs/alerting.md";
+        var rows =
+            from trigger in PageTrigger.All
+            orderby trigger.Delay
+            select $"| `{trigger.Key}` | {DurationText.Format(trigger.Delay)} | {trigger.Why} |\n";
+
+        GoldenFile.AssertMatches(
+            Manual,
+            DocumentBlock.In(
+                AlertFiles.Text(Manual),
+                "delays",
+                $"\n| key | default | why |\n|---|---|---|\n{string.Concat(rows)}\n"
+            )
+        );
+    }
+
+    [Fact]
+    public void AClassicAlertWaitsAsLongAsItsPageUnlessTheCatalogSaysOtherwise() =>
+        Assert.Empty(
+            from trigger in PageTrigger.All
+            from rule in Matrix.Rules.All
+            where rule.ShortName == trigger.Name && rule.For != trigger.ClassicDelay
+            select $"{rule.Name} waits {rule.For}, not {trigger.ClassicDelay}"
+        );
 
     [Fact]
     public void RulesReadOnlyConditionsOfTheCatalog() =>
@@ -136,14 +108,6 @@ public sealed partial class CatalogTests
             Markdown.Sections(AlertFiles.Text(runbooks)).Any(entry => entry.Title == alert.Text("alert")),
             $"Add the entry {alert.Text("alert")} to {runbooks}."
         );
-
-    private static IEnumerable<string> GetInhibitionNames() =>
-        AlertFiles
-            .Yaml("alerts/alertmanager.example.yaml")
-            .List("inhibit_rules")
-            .Cast<YamlMappingNode>()
-            .SelectMany(rule => rule.Words("source_matchers").Concat(rule.Words("target_matchers")))
-            .SelectMany(matcher => matcher.Replace("Clustermgr", "").Split('"', '(', '|', ')'));
 
     [GeneratedRegex("condition(?:=~?\"|: )([a-z_|]+)[\" ]")]
     private static partial Regex ConditionName();

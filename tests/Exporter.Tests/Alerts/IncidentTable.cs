@@ -146,10 +146,7 @@ internal static class IncidentTable
             "no-outage" => incident with { HasNoOutage = true },
             "delayed" => incident with
             {
-                Paging = new()
-                {
-                    Delays = incident.Paging.Delays.Add(Enum.Parse<PageTrigger>(value), TimeSpan.FromHours(1)),
-                },
+                Paging = new() { Delays = incident.Paging.Delays.Add(PageTrigger.Find(value)!, TimeSpan.FromHours(1)) },
             },
             "access" => incident with { Access = true },
             "canary" => incident with { Canary = true },

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using static Clustermgr.Analysis.Conditions.ConditionKind;
 

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Incidents;

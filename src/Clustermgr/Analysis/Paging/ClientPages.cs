@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Configuration;
 
 namespace Clustermgr.Analysis.Paging;
 

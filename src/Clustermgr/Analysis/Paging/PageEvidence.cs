@@ -1,6 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Analysis.Incidents;
+using Clustermgr.Configuration;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Paging;

@@ -12,16 +12,9 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     /// <summary>Conditions that page by themselves, and the page that they take if no cause has one.</summary>
     private static readonly (ConditionKind Condition, PageTrigger Trigger, PageKind Page, bool IsOutage)[] Symptoms =
     [
-        (ConditionKind.ClusterBlind, PageTrigger.ClusterBlind, PageKind.QuorumDown, true),
-        (ConditionKind.QuorumLost, PageTrigger.QuorumLost, PageKind.QuorumDown, true),
-        (ConditionKind.NoLeader, PageTrigger.NoLeader, PageKind.QuorumDown, true),
-        (ConditionKind.MemberHangs, PageTrigger.MemberHangs, PageKind.MemberFault, true),
-        (ConditionKind.ProxiesDown, PageTrigger.ProxiesDown, PageKind.SomeClientsFail, true),
-        (ConditionKind.NoQuorumMargin, PageTrigger.NoQuorumMargin, PageKind.MemberFault, false),
-        (ConditionKind.ApplyStalled, PageTrigger.ApplyStalled, PageKind.MemberFault, false),
-        (ConditionKind.LeaderDisagreement, PageTrigger.LeaderDisagreement, PageKind.MemberFault, false),
-        (ConditionKind.TwoLeadersInOneTerm, PageTrigger.TwoLeadersInOneTerm, PageKind.DataAtRisk, false),
-        (ConditionKind.NoAllocatableVolumes, PageTrigger.NoAllocatableVolumes, PageKind.OutOfSpace, true),
+        .. from trigger in PageTrigger.All
+        where trigger.Page is not null
+        select (ConditionKind.Find(trigger.Key)!, trigger, trigger.Page!.Value, trigger.IsOutage),
     ];
 
     private readonly StoragePages _storage = new(analysis, incidents, before);

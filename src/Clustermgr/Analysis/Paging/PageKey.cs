@@ -1,4 +1,4 @@
-using Clustermgr.Analysis.Incidents;
+using Clustermgr.Configuration;
 
 namespace Clustermgr.Analysis.Paging;
 

@@ -123,8 +123,9 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
         [
             .. from same in present
             // Until an outage has paged, the time that clients have failed counts, whatever it was blamed on.
-            let isShared = same.Key.Trigger is PageTrigger.ClientsCannotWrite or PageTrigger.RequestsFail
-                && !(same.Key.Key.IsAboutImpact ? before.IsImpactOpen : before.IsOutageOpen)
+            let isShared = (
+                same.Key.Trigger == PageTrigger.ClientsCannotWrite || same.Key.Trigger == PageTrigger.RequestsFail
+            ) && !(same.Key.Key.IsAboutImpact ? before.IsImpactOpen : before.IsOutageOpen)
             let held = before
                 .Timers.Where(timer => timer.Trigger == same.Key.Trigger && (isShared || timer.Key == same.Key.Key))
                 .Max(timer => (TimeSpan?)timer.Held)
@@ -141,7 +142,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
             .. from timer in before.Timers
             where !present.Contains((timer.Key, timer.Trigger))
             let away = timer.Away + (_evidence.CanSee(timer.Key.Kind) ? elapsed : default)
-            where away <= PagingSettings.GetTolerance(timer.Trigger)
+            where away <= timer.Trigger.Tolerance
             select timer with
             {
                 Away = away,

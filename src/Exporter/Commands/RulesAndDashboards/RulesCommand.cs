@@ -1,5 +1,5 @@
 using Clustermgr.Admin;
-using Clustermgr.Analysis.Incidents;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
@@ -122,6 +122,10 @@ internal static class RulesCommand
                             $"Paging alerts have severity=\"{pages}\": match it in the routes of your "
                                 + "Alertmanager. Those of alertmanager.example.yaml match page and critical."
                         );
+                    }
+                    if (exit == ExitCodes.Done && !values.IsGiven(profile))
+                    {
+                        session.Error.WriteLine("These are the classic rules. For a new site, use --profile=compact.");
                     }
                     return Task.FromResult(exit);
                 };

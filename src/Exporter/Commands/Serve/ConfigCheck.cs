@@ -104,7 +104,9 @@ internal static class ConfigCheck
         $"  pages if {paging.FailingPercent}% of requests fail, or {paging.ExpiredPercent}% of an IDC's disks expire; "
         + $"resolves after {DurationText.Format(paging.HoldDown)}"
         + string.Concat(
-            paging.Delays.Select(delay => $"; {LabelNames.ToLabel(delay.Key)} waits {DurationText.Format(delay.Value)}")
+            paging
+                .Delays.OrderBy(delay => delay.Value)
+                .Select(delay => $"; {delay.Key.Key} waits {DurationText.Format(delay.Value)}")
         );
 
     private static string FormatCluster(ClusterConfig cluster)

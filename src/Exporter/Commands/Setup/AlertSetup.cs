@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting;

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Polling.Saved;
 
@@ -6,9 +7,19 @@ namespace ClustermgrExporter.Polling.Saved;
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     UseStringEnumConverter = true,
+    Converters = [typeof(PageTriggerConverter)],
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true
 )]
 [JsonSerializable(typeof(FaultDocument))]
 [JsonSerializable(typeof(ProcessDocument))]
 internal sealed partial class FaultJson : JsonSerializerContext;
+
+internal sealed class PageTriggerConverter : JsonConverter<PageTrigger>
+{
+    public override PageTrigger Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        PageTrigger.Find(reader.GetString()) ?? throw new JsonException("it has an unknown trigger");
+
+    public override void Write(Utf8JsonWriter writer, PageTrigger value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.Name);
+}

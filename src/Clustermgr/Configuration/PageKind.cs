@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis.Incidents;
+namespace Clustermgr.Configuration;
 
 /// <summary>An area that needs its own kind of work, worst first. Each is an alert of the compact rules.</summary>
 public enum PageKind
