@@ -9,7 +9,8 @@ public static class TransportFailure
     private const string Unresolved = "the host name does not resolve; check the URL and DNS";
 
     /// <param name="scheme">The URL's scheme, used to suggest https when http may be a mistake.</param>
-    public static (Outcome Outcome, string Detail) FromException(Exception exception, string scheme) =>
+    /// <param name="howToTrust">The advice for a certificate from an unknown authority.</param>
+    public static (Outcome Outcome, string Detail) FromException(Exception exception, string scheme, string howToTrust = "set tls.ca_file") =>
         (exception as HttpRequestException)?.HttpRequestError switch
         {
             HttpRequestError.NameResolutionError => (Outcome.Dns, Unresolved),
@@ -18,7 +19,7 @@ public static class TransportFailure
                 Outcome.HttpError,
                 "HTTP 407: the proxy requires credentials, or rejects them; check proxy_auth"
             ),
-            HttpRequestError.SecureConnectionError => FromTlsFailure(exception),
+            HttpRequestError.SecureConnectionError => FromTlsFailure(exception, howToTrust),
             HttpRequestError.InvalidResponse => (
                 Outcome.Invalid,
                 $"not an HTTP answer: {exception.GetBaseException().Message}"
@@ -33,7 +34,7 @@ public static class TransportFailure
                     ? "connection closed before an answer; perhaps the port speaks TLS: write https://"
                     : "connection closed before an answer"
             ),
-            _ => FromCause(exception),
+            _ => FromCause(exception, howToTrust),
         };
 
     /// <summary>Whether the kernel reported the host as unreachable or down, or the connection as timed out.</summary>
@@ -51,13 +52,13 @@ public static class TransportFailure
                 SocketErrorCode: SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown
             };
 
-    private static (Outcome, string) FromCause(Exception exception)
+    private static (Outcome, string) FromCause(Exception exception, string howToTrust)
     {
         for (var e = exception; e is not null; e = e.InnerException)
         {
             if (e is AuthenticationException)
             {
-                return FromTlsFailure(exception);
+                return FromTlsFailure(exception, howToTrust);
             }
             if (e is SocketException socket)
             {
@@ -81,11 +82,11 @@ public static class TransportFailure
             _ => (Outcome.Refused, $"no connection: {e.Message}"),
         };
 
-    private static (Outcome, string) FromTlsFailure(Exception exception) =>
-        (Outcome.Tls, $"TLS handshake failed: {DescribeTlsFailure(exception.GetBaseException().Message)}");
+    private static (Outcome, string) FromTlsFailure(Exception exception, string howToTrust) =>
+        (Outcome.Tls, $"TLS handshake failed: {DescribeTlsFailure(exception.GetBaseException().Message, howToTrust)}");
 
     // The cause is available only as an exception message, but the enum names in that message are stable API.
-    private static string DescribeTlsFailure(string message)
+    private static string DescribeTlsFailure(string message, string howToTrust)
     {
         bool Mentions(string flag) => message.Contains(flag, StringComparison.Ordinal);
         var otherName = Mentions(nameof(SslPolicyErrors.RemoteCertificateNameMismatch));
@@ -96,7 +97,7 @@ public static class TransportFailure
                 ? "its certificate has expired or is not valid yet; renew it, or compare the clocks"
             : Mentions(nameof(X509ChainStatusFlags.UntrustedRoot))
             || Mentions(nameof(X509ChainStatusFlags.PartialChain))
-                ? "its certificate is not from a trusted authority; set tls.ca_file"
+                ? $"its certificate is not from a trusted authority; {howToTrust}"
             // .NET's message mentions a "frame" if the server's reply is not TLS.
             : Mentions("frame") ? "the port does not speak TLS; write http://"
             : message;

@@ -30,16 +30,21 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         "/volume/list",
     ];
 
+    private static readonly UsualPort ClustermgrPort = new(9998, "clustermgr listens");
+    private static readonly UsualPort SchedulerPort = new(9800, "schedulers listen");
+
     /// <summary>Returns null on failure, with an error text to append to the name of the setting.</summary>
-    public static MemberUrl? Parse(string text, out string error) => Parse(text, withPath: true, out error);
+    public static MemberUrl? Parse(string text, out string error) => Parse(text, withPath: true, ClustermgrPort, out error);
 
     /// <summary>Like <see cref="Parse(string, out string)"/>, but rejects a path. Used for proxies, and for addresses
     /// that members report.</summary>
-    public static MemberUrl? ParseAddress(string text, out string error) => Parse(text, withPath: false, out error);
+    public static MemberUrl? ParseAddress(string text, out string error) => Parse(text, withPath: false, ClustermgrPort, out error);
 
-    private static MemberUrl? Parse(string text, bool withPath, out string error)
+    public static MemberUrl? ParseScheduler(string text, out string error) => Parse(text, withPath: false, SchedulerPort, out error);
+
+    private static MemberUrl? Parse(string text, bool withPath, UsualPort usual, out string error)
     {
-        error = Validate(text);
+        error = Validate(text, usual.Number);
         if (error.Length > 0)
         {
             return null;
@@ -52,14 +57,14 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
             scheme is not ("http" or "https")
                 ? $"{Quoted.From(text)} has the scheme {Quoted.From(scheme)}; only http and https are supported"
             : (path.Length > 0 && !withPath) || path.AsSpan().ContainsAny("?#\\") || ApiPaths.Any(path.EndsWith)
-                ? $"has more than host and port; write {Quoted.From($"{scheme}://{WithPort(authority)}")} "
+                ? $"has more than host and port; write {Quoted.From($"{scheme}://{WithPort(authority, usual.Number)}")} "
                     + "alone, the paths are known"
             : path.AsSpan().ContainsAnyExcept(PathCharacters)
             || path.Split('/').Skip(1).Any(part => part is "" or "." or "..")
                 ? $"has the path {Quoted.From(path)}; where a proxy has a member below a path, write "
-                    + $"{Quoted.From($"{scheme}://{WithPort(authority)}/node-1")}, of letters, digits and -._~"
+                    + $"{Quoted.From($"{scheme}://{WithPort(authority, usual.Number)}/node-1")}, of letters, digits and -._~"
             : "";
-        return error.Length > 0 ? null : ParseAuthority(scheme, authority, path, out error);
+        return error.Length > 0 ? null : ParseAuthority(scheme, authority, path, usual, out error);
     }
 
     public static bool IsInKubernetes(string host) => host.Split('.').Skip(2).Contains("svc");
@@ -83,20 +88,20 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
     }
 
     // Returns an error text, or "" if the URL passes. A URL with an @ is never quoted: it may contain a password.
-    private static string Validate(string text) =>
-        text.Length == 0 ? "is empty; write a URL, such as http://10.0.0.1:9998"
+    private static string Validate(string text, int port) =>
+        text.Length == 0 ? $"is empty; write a URL, such as http://10.0.0.1:{port}"
         : text.Contains('@')
             ? "holds user information (an @); clustermgr does not use it: set the secret in auth instead"
-        : text.Length > MaxCharacters ? $"has {text.Length} characters; write http://host:9998"
+        : text.Length > MaxCharacters ? $"has {text.Length} characters; write http://host:{port}"
         : text.EnumerateRunes().Any(rune => Rune.IsWhiteSpace(rune) || !Quoted.IsPrintable(rune))
-            ? $"{Quoted.From(text)} contains whitespace or an unprintable character; write http://host:9998"
+            ? $"{Quoted.From(text)} contains whitespace or an unprintable character; write http://host:{port}"
         : text.Contains("://", StringComparison.Ordinal) ? ""
-        : FindMisspelling(text) is { } meant ? $"{Quoted.From(text)} lacks // after the scheme; write {meant}"
-        : $"{Quoted.From(Authority(text))} has no scheme; write http://{WithPort(Authority(text))}";
+        : FindMisspelling(text, port) is { } meant ? $"{Quoted.From(text)} lacks // after the scheme; write {meant}"
+        : $"{Quoted.From(Authority(text))} has no scheme; write http://{WithPort(Authority(text), port)}";
 
     /// <summary>Corrects http:/host:9998 and http:host:9998. Returns null for http:9998, which is a host named
     /// http.</summary>
-    private static string? FindMisspelling(string text)
+    private static string? FindMisspelling(string text, int port)
     {
         var scheme = text[..Math.Max(0, text.IndexOf(':'))].ToLowerInvariant();
         if (scheme is not ("http" or "https"))
@@ -107,7 +112,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         var authority = Authority(rest.TrimStart('/'));
         return authority.Length == 0 || (rest[0] != '/' && authority.All(char.IsAsciiDigit))
             ? null
-            : $"{scheme}://{WithPort(authority)}";
+            : $"{scheme}://{WithPort(authority, port)}";
     }
 
     private static string Authority(string text)
@@ -116,7 +121,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         return end < 0 ? text : text[..end];
     }
 
-    private static MemberUrl? ParseAuthority(string scheme, string authority, string path, out string error)
+    private static MemberUrl? ParseAuthority(string scheme, string authority, string path, UsualPort usual, out string error)
     {
         var colon = authority.LastIndexOf(':');
         var hasPort = colon > authority.LastIndexOf(']');
@@ -130,15 +135,15 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         var port = 0;
         Uri? url = null;
         error =
-            host.Length == 0 ? $"{written} has no host; write {scheme}://host:9998"
+            host.Length == 0 ? $"{written} has no host; write {scheme}://host:{usual.Number}"
             : host.Contains(':') && host[0] != '['
-                ? $"{Quoted.From(authority)} has an IPv6 address without brackets; write {scheme}://[address]:9998"
-            : !hasPort ? $"{written} has no port; clustermgr listens on 9998: write {scheme}://{host}:9998"
+                ? $"{Quoted.From(authority)} has an IPv6 address without brackets; write {scheme}://[address]:{usual.Number}"
+            : !hasPort ? $"{written} has no port; {usual.Clause} on {usual.Number}: write {scheme}://{host}:{usual.Number}"
             : !IsPort(authority[(colon + 1)..], out port)
                 ? $"{written} has the port {Quoted.From(authority[(colon + 1)..])}; a port is a number from 1 to 65535"
             : !IsHost(host) || !Uri.TryCreate($"{scheme}://{host}:{port}{path}", UriKind.Absolute, out url)
                 ? $"{written} has the host {Quoted.From(host)}, which is neither a name nor an address; write "
-                    + "http://10.0.0.1:9998"
+                    + $"http://10.0.0.1:{usual.Number}"
             : ParseIp(host) is { } ip && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any))
                 ? $"{written} is a wildcard listen address; use the member's own address"
             : scheme == "https" && OpenSsl.IsMissing ? $"{written} {OpenSsl.Hint}"
@@ -165,6 +170,9 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
             _ => false,
         };
 
-    private static string WithPort(string authority) =>
-        authority.LastIndexOf(':') > authority.LastIndexOf(']') ? authority : $"{authority}:9998";
+    private static string WithPort(string authority, int port) =>
+        authority.LastIndexOf(':') > authority.LastIndexOf(']') ? authority : $"{authority}:{port}";
+
+    /// <summary>The default port of a service, for the examples in error messages.</summary>
+    private sealed record UsualPort(int Number, string Clause);
 }

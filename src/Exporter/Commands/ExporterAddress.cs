@@ -91,9 +91,7 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
             HttpRequestException { HttpRequestError: HttpRequestError.ConfigurationLimitExceeded } =>
                 "the response is too large",
             HttpRequestException => TextSanitizer.Clean(
-                TransportFailure
-                    .FromException(e, Url.Scheme)
-                    .Detail.Replace("set tls.ca_file", $"name that with {authorityFlag}", StringComparison.Ordinal)
+                TransportFailure.FromException(e, Url.Scheme, $"name that with {authorityFlag}").Detail
             ),
             TaskCanceledException { InnerException: TimeoutException } => $"none within {timeout.TotalSeconds} s",
             _ => null,

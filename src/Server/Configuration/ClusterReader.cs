@@ -72,14 +72,7 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
     public static bool IsPrintable(string text) =>
         text.EnumerateRunes().All(rune => Quoted.IsPrintable(rune) || rune.Value is 0x200C or 0x200D);
 
-    private static Uri? ParseScheduler(string text, out string error)
-    {
-        var address = MemberUrl.ParseAddress(text, out error);
-        error = error
-            .Replace("clustermgr listens on 9998", "schedulers listen on 9800", StringComparison.Ordinal)
-            .Replace(":9998", ":9800", StringComparison.Ordinal);
-        return address?.Url;
-    }
+    private static Uri? ParseScheduler(string text, out string error) => MemberUrl.ParseScheduler(text, out error)?.Url;
 
     private string? ReadName(ConfigSection section)
     {
