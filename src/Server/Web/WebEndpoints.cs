@@ -4,7 +4,6 @@ using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web.Api;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.AspNetCore.Routing.Patterns;
 
 namespace ClustermgrExporter.Web;
 
@@ -12,8 +11,6 @@ namespace ClustermgrExporter.Web;
 /// to bound the cardinality.</summary>
 internal sealed class WebEndpoints
 {
-    private const string Rest = "rest";
-
     private readonly Dictionary<string, (string Name, RequestDelegate Handler)> _routes = new(StringComparer.Ordinal);
     private readonly ExporterMetrics _exporterMetrics;
     private readonly ApiEndpoints _api;
@@ -84,58 +81,13 @@ internal sealed class WebEndpoints
     {
         foreach (var (path, (name, handler)) in _routes)
         {
-            Map(routes, path, name, handler).WithOrder(path == TelemetryPath ? -1 : 0);
+            new ExactRoute(path).Map(routes, name, handler).WithOrder(path == TelemetryPath ? -1 : 0);
         }
-        Map(
-            routes,
-            $"{ApiEndpoints.Clusters}/",
-            $"{ApiEndpoints.Clusters}/NAME",
-            ReadOnly(_api.ClusterAsync),
-            isPrefix: true
-        );
-        Map(routes, WebPaths.Api, "other", ReadOnly(ApiEndpoints.UnknownAsync), isPrefix: true);
+        new ExactRoute($"{ApiEndpoints.Clusters}/", isPrefix: true).Map(routes, $"{ApiEndpoints.Clusters}/NAME", ReadOnly(_api.ClusterAsync));
+        new ExactRoute(WebPaths.Api, isPrefix: true).Map(routes, "other", ReadOnly(ApiEndpoints.UnknownAsync));
     }
 
-    public void MapFallback(IEndpointRouteBuilder routes) => Map(routes, "/", "other", NotFoundAsync, isPrefix: true);
-
-    /// <param name="name">Becomes the pattern's text, which prometheus-net uses as the label.</param>
-    private IEndpointConventionBuilder Map(
-        IEndpointRouteBuilder routes,
-        string path,
-        string name,
-        RequestDelegate handler,
-        bool isPrefix = false
-    ) =>
-        routes.Map(
-            RoutePatternFactory.Pattern(
-                name,
-                RoutePatternFactory.Parse(isPrefix ? $"{path}{{**{Rest}}}" : path).PathSegments
-            ),
-            context => ServeAsync(context, path, handler)
-        );
-
-    /// <summary>Routing ignores case and a trailing slash, and a route group adds a prefix. Handlers expect none of
-    /// these.</summary>
-    private Task ServeAsync(HttpContext context, string path, RequestDelegate handler)
-    {
-        var request = context.Request;
-        var (requested, own) = (request.Path.Value!, path + request.RouteValues.GetValueOrDefault(Rest));
-        if (own == WebPaths.Status && !requested.EndsWith('/'))
-        {
-            // The status page uses relative links, so its URL must end with a slash.
-            context.Response.Redirect($"{request.PathBase}{request.Path}/{request.QueryString}");
-            return Task.CompletedTask;
-        }
-        if (!requested.EndsWith(own, StringComparison.Ordinal))
-        {
-            return path == ApiEndpoints.Clusters ? ServeAsync(context, $"{path}/", ReadOnly(_api.ClusterAsync))
-                : path.StartsWith(WebPaths.Api, StringComparison.Ordinal) ? ApiEndpoints.UnknownAsync(context)
-                : NotFoundAsync(context);
-        }
-        request.PathBase += new PathString(requested[..^own.Length]);
-        request.Path = new(own);
-        return handler(context);
-    }
+    public void MapFallback(IEndpointRouteBuilder routes) => new ExactRoute("/", isPrefix: true).Map(routes, "other", NotFoundAsync);
 
     private Task NotFoundAsync(HttpContext context) =>
         PlainText.WriteAsync(context, StatusCodes.Status404NotFound, $"no such page; metrics are at {TelemetryPath}\n");
