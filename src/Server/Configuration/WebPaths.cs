@@ -1,5 +1,3 @@
-using ClustermgrExporter.Web;
-
 namespace ClustermgrExporter.Configuration;
 
 internal static class WebPaths

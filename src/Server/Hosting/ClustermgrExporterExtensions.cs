@@ -30,7 +30,7 @@ public static class ClustermgrExporterExtensions
         {
             throw new InvalidOperationException(string.Join('\n', loaded.Errors));
         }
-        builder.Services.AddExporter(CreateSetup, storagePath: null);
+        builder.Services.AddExporter(CreateSetup, hasStorage: false);
         return builder;
 
         ExporterSetup CreateSetup(IServiceProvider services)

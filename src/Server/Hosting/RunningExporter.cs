@@ -10,7 +10,7 @@ namespace ClustermgrExporter.Hosting;
 /// <summary>The exporter in its own host, with its own web server.</summary>
 internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup) : IAsyncDisposable
 {
-    private readonly ActiveConfig _config = server.Services.GetRequiredService<ActiveConfig>();
+    private readonly ActiveConfig _config = server.Services.GetRequiredService<ExporterParts>().Config;
 
     public Uri Url => server.Url;
 
@@ -23,7 +23,7 @@ internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup
         set => setup.Reload = value;
     }
 
-    public ClusterRegistry Registry { get; } = server.Services.GetRequiredService<ClusterRegistry>();
+    public ClusterRegistry Registry { get; } = server.Services.GetRequiredService<ExporterParts>().Registry;
 
     /// <exception cref="IOException">The listen address cannot be bound.</exception>
     public static async Task<RunningExporter> StartAsync(
@@ -46,7 +46,7 @@ internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup
         var access = new AccessGate(web ?? WebConfig.None, options.HealthWithoutAuth);
         var server = await ExporterServer.StartAsync(
             options,
-            services => services.AddExporter(_ => setup, options.StoragePath),
+            services => services.AddExporter(_ => setup, hasStorage: options.StoragePath is not null),
             access,
             options.MaxConnections ?? DescriptorBudget.ForScrapes(config, descriptors),
             log

@@ -6,6 +6,8 @@ namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 /// <summary>Tests the rules command, which prints the alert rules with a site's customizations.</summary>
 public sealed class RulesCommandTests
 {
+    private const string ProfileHint = "These are the classic rules. For a new site, use --profile=compact.\n";
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -36,7 +38,7 @@ public sealed class RulesCommandTests
 
         Assert.Equal(ExitCodes.Done, exit);
         Assert.StartsWith(warning.Length > 0 ? $"warning: {warning}" : "", error, StringComparison.Ordinal);
-        Assert.Equal(warning.Length == 0, error.Length == 0);
+        Assert.Equal(warning.Length == 0, error == ProfileHint);
     }
 
     [Fact]
@@ -408,6 +410,8 @@ public sealed class RulesCommandTests
     {
         var (exit, output, error) = CommandOutput.Run(["rules", .. flags]);
         Assert.Equal(0, exit);
+        Assert.Equal(!flags.Any(flag => flag.StartsWith("--profile", StringComparison.Ordinal)), error.EndsWith(ProfileHint, StringComparison.Ordinal));
+        error = error.Replace(ProfileHint, "", StringComparison.Ordinal);
         error = Regex.Replace(error, "(?m)^warning: .*\n", ""); // ignore warnings about short delays and the watchdog
         // Renaming the page severity prints a reminder to update the Alertmanager route.
         var pages = flags.LastOrDefault(flag => flag.StartsWith("--severity=page=", StringComparison.Ordinal));
