@@ -10,7 +10,11 @@ public static class TransportFailure
 
     /// <param name="scheme">The URL's scheme, used to suggest https when http may be a mistake.</param>
     /// <param name="howToTrust">The advice for a certificate from an unknown authority.</param>
-    public static (Outcome Outcome, string Detail) FromException(Exception exception, string scheme, string howToTrust = "set tls.ca_file") =>
+    public static (Outcome Outcome, string Detail) FromException(
+        Exception exception,
+        string scheme,
+        string howToTrust = "set tls.ca_file"
+    ) =>
         (exception as HttpRequestException)?.HttpRequestError switch
         {
             HttpRequestError.NameResolutionError => (Outcome.Dns, Unresolved),

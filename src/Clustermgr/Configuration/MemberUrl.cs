@@ -34,13 +34,16 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
     private static readonly UsualPort SchedulerPort = new(9800, "schedulers listen");
 
     /// <summary>Returns null on failure, with an error text to append to the name of the setting.</summary>
-    public static MemberUrl? Parse(string text, out string error) => Parse(text, withPath: true, ClustermgrPort, out error);
+    public static MemberUrl? Parse(string text, out string error) =>
+        Parse(text, withPath: true, ClustermgrPort, out error);
 
     /// <summary>Like <see cref="Parse(string, out string)"/>, but rejects a path. Used for proxies, and for addresses
     /// that members report.</summary>
-    public static MemberUrl? ParseAddress(string text, out string error) => Parse(text, withPath: false, ClustermgrPort, out error);
+    public static MemberUrl? ParseAddress(string text, out string error) =>
+        Parse(text, withPath: false, ClustermgrPort, out error);
 
-    public static MemberUrl? ParseScheduler(string text, out string error) => Parse(text, withPath: false, SchedulerPort, out error);
+    public static MemberUrl? ParseScheduler(string text, out string error) =>
+        Parse(text, withPath: false, SchedulerPort, out error);
 
     private static MemberUrl? Parse(string text, bool withPath, UsualPort usual, out string error)
     {
@@ -121,7 +124,13 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         return end < 0 ? text : text[..end];
     }
 
-    private static MemberUrl? ParseAuthority(string scheme, string authority, string path, UsualPort usual, out string error)
+    private static MemberUrl? ParseAuthority(
+        string scheme,
+        string authority,
+        string path,
+        UsualPort usual,
+        out string error
+    )
     {
         var colon = authority.LastIndexOf(':');
         var hasPort = colon > authority.LastIndexOf(']');
@@ -138,7 +147,8 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
             host.Length == 0 ? $"{written} has no host; write {scheme}://host:{usual.Number}"
             : host.Contains(':') && host[0] != '['
                 ? $"{Quoted.From(authority)} has an IPv6 address without brackets; write {scheme}://[address]:{usual.Number}"
-            : !hasPort ? $"{written} has no port; {usual.Clause} on {usual.Number}: write {scheme}://{host}:{usual.Number}"
+            : !hasPort
+                ? $"{written} has no port; {usual.Clause} on {usual.Number}: write {scheme}://{host}:{usual.Number}"
             : !IsPort(authority[(colon + 1)..], out port)
                 ? $"{written} has the port {Quoted.From(authority[(colon + 1)..])}; a port is a number from 1 to 65535"
             : !IsHost(host) || !Uri.TryCreate($"{scheme}://{host}:{port}{path}", UriKind.Absolute, out url)

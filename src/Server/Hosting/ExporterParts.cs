@@ -38,7 +38,11 @@ internal sealed class ExporterParts : IAsyncDisposable
             canary => CollectorFactory.CreateCanaryTransport(canary, resolver)
         );
         Config = new(setup.Config, Registry, setup.Descriptors, time, log, _storage);
-        Rules = new(setup.Config, new(Registry, metrics, Telemetry, resolver, time, log), _storage is null ? null : new(_storage));
+        Rules = new(
+            setup.Config,
+            new(Registry, metrics, Telemetry, resolver, time, log),
+            _storage is null ? null : new(_storage)
+        );
         Endpoints = new(setup.Options, Registry, metrics, time, () => setup.Reload());
     }
 

@@ -6,7 +6,11 @@ namespace ClustermgrExporter.Hosting;
 internal static class ExporterServices
 {
     /// <summary>Hosted services start in this order, before the web server, and stop in reverse.</summary>
-    public static void AddExporter(this IServiceCollection services, Func<IServiceProvider, ExporterSetup> create, bool hasStorage)
+    public static void AddExporter(
+        this IServiceCollection services,
+        Func<IServiceProvider, ExporterSetup> create,
+        bool hasStorage
+    )
     {
         services.AddSingleton(create);
         services.AddSingleton<ExporterParts>();

@@ -24,8 +24,15 @@ internal sealed class ExactRoute(string path, bool isPrefix = false) : IRouteCon
             context => ServeAsync(context, handler)
         );
 
-    public bool Match(HttpContext? httpContext, IRouter? route, string routeKey, RouteValueDictionary values, RouteDirection routeDirection) =>
-        path == WebPaths.Status || httpContext?.Request.Path.Value?.EndsWith(GetOwnPath(values), StringComparison.Ordinal) is true;
+    public bool Match(
+        HttpContext? httpContext,
+        IRouter? route,
+        string routeKey,
+        RouteValueDictionary values,
+        RouteDirection routeDirection
+    ) =>
+        path == WebPaths.Status
+        || httpContext?.Request.Path.Value?.EndsWith(GetOwnPath(values), StringComparison.Ordinal) is true;
 
     private string GetOwnPath(RouteValueDictionary values) => path + values.GetValueOrDefault(Rest);
 

@@ -34,7 +34,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             clusterName.Length == 0 || !HasCommands ? null
             : registry.Find(clusterName) is { } poller
                 ? Fill(poller.Publication.Status, poller.Cluster, member, ref html)
-            : Markup.From($"""<p class="quiet">{UiMessages.ClusterNotConfigured(Quoted.From(clusterName))}.</p>""");
+            : Tag.Paragraph("quiet", UiMessages.ClusterNotConfigured(Quoted.From(clusterName)), ".");
         return new HtmlLayout(telemetryPath)
         {
             Title = file switch
@@ -45,7 +45,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                 _ => Message.Verbatim("Metrics reference"),
             },
             Language = isChinese ? Language.Chinese : Language.English,
-            Main = Markup.From($"{Links(isChinese, clusterName, member)}{note}{Markup.FromHtml(html)}"),
+            Main = Markup.Join([Links(isChinese, clusterName, member), note, Markup.FromHtml(html)]),
             Class = file == WebPaths.RunbooksFile ? "runbooks entries" : "runbooks",
             Script = "runbooks.js",
         }.WriteAsync(context);
@@ -57,22 +57,22 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         var query = $"cluster={Uri.EscapeDataString(cluster)}";
         var back =
             HasCommands && registry.Find(cluster) is not null
-                ? Markup.From($"""<a href="./?{query}">{cluster}</a> """)
+                ? Markup.Join([Tag.Link($"./?{query}", cluster), " "])
                 : null;
         if (file != WebPaths.RunbooksFile)
         {
-            return back is null ? null : Markup.From($"""<p class="up">{back}</p>""");
+            return back is null ? null : Tag.Paragraph("up", back);
         }
         var (language, name, whole) = isChinese
             ? ("en", "English", "全部条目")
             : (Language.Chinese.Code, "中文", "All entries");
         var other = $"runbooks.md?lang={language}&{query}&member={Uri.EscapeDataString(member)}";
-        return Markup.From(
-            $"""
-            <p class="up">{back}<a class="whole" href="#entries">{whole}</a>
-            <a class="other" href="{other}" lang="{language}">{name}</a></p>
-
-            """
+        return Tag.Paragraph(
+            "up",
+            back,
+            Tag.Create("a", [("class", "whole"), ("href", "#entries")], whole),
+            " ",
+            Tag.Create("a", [("class", "other"), ("href", other), ("lang", language)], name)
         );
     }
 
@@ -84,7 +84,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         var members = string.Join(", ", cluster.Members.Select(configured => configured.Address));
         if (!filler.IsPlain)
         {
-            return Markup.From($"""<p class="quiet">{UiMessages.ReplaceName}</p>""");
+            return Tag.Paragraph("quiet", UiMessages.ReplaceName);
         }
         html = Command()
             .Replace(
@@ -97,13 +97,10 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             filler.Leader is { } leader ? UiMessages.LeaderWhenLoaded(leader)
             : status.Analysis.Raft.Leader is null ? UiMessages.ReplaceLeader
             : UiMessages.ReplaceLeaderBehindProxy;
-        return Markup.From(
-            $"""
-            {status.Incidents.Select(incident => IncidentView.RenderAlone(status, incident))}
-            <p class="quiet">{UiMessages.CommandsAreFor(cluster.Name, members)} {ofLeader}</p>
-
-            """
-        );
+        return Markup.Join([
+            .. status.Incidents.Select(incident => IncidentView.RenderAlone(status, incident)),
+            Tag.Paragraph("quiet", UiMessages.CommandsAreFor(cluster.Name, members), " ", ofLeader),
+        ]);
     }
 
     /// <summary>Converts Markdown to HTML. Raw HTML is escaped, and links to files that are not served become

@@ -38,7 +38,7 @@ internal sealed class StatusEndpoint(
             Title = ListView.Title(clusters),
             Level = clusters.IsEmpty ? StatusLevel.Unknown : clusters.Min(VerdictText.GetLevel),
             Links = LinkList.Render(registry.Links, peers, null),
-            Main = Markup.From($"{Notices()}{ListView.Render(clusters, query)}{Alerts()}"),
+            Main = Markup.Join([Notices(), ListView.Render(clusters, query), Alerts()]),
             Refresh = new(clusters.Max(status => (DateTimeOffset?)status.Snapshot.WallClockAt), registry.Interval),
         };
 
@@ -59,7 +59,7 @@ internal sealed class StatusEndpoint(
             Title = DetailView.Title(status),
             Level = VerdictText.GetLevel(status),
             Links = LinkList.Render(registry.Links, peers, poller.Cluster.Name),
-            Main = Markup.From($"{Notices()}{details}{Alerts()}"),
+            Main = Markup.Join([Notices(), details, Alerts()]),
             Refresh = new(status.Snapshot.WallClockAt, poller.Interval),
         };
     }
@@ -72,7 +72,7 @@ internal sealed class StatusEndpoint(
             Title = incident?.Headline ?? UiMessages.NoSuchIncident,
             Links = LinkList.Render(registry.Links, peers, incident?.Cluster),
             Main = incident is null
-                ? Markup.From($"""<h1 tabindex="-1">{UiMessages.NoSuchIncident}</h1>""")
+                ? Tag.Create("h1", [("tabindex", "-1")], UiMessages.NoSuchIncident)
                 : new PostMortemTemplate { Incident = incident },
             Status = incident is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
             Refresh = new(null, registry.Interval),
@@ -87,16 +87,13 @@ internal sealed class StatusEndpoint(
             registry.IsPartitioned ? Notice(UiMessages.ExporterPartitioned, "notice page") : null,
             exporter.Telemetry.Config.LastReloadSuccessful ? null : Notice(UiMessages.ReloadFailed),
             alerting.Failure is { Length: > 0 } failure ? Notice(UiMessages.CannotEvaluate(failure)) : null,
-            .. alerting.ClockWarnings.Select(clock =>
-                Markup.From($"""<p class="notice">{clock.Key}: {clock.Value}.</p>""")
-            ),
+            .. alerting.ClockWarnings.Select(clock => Tag.Paragraph("notice", $"{clock.Key}: {clock.Value}.")),
             alerting.Current is { SkippedRules: > 0 and var skipped }
                 ? Notice(UiMessages.RulesSkipped(HtmlText.Counted(skipped, "rule")))
                 : null,
         ]);
 
-        static Markup Notice(Message text, string style = "notice") =>
-            Markup.From($"<p class=\"{style}\">{text}</p>\n");
+        static Markup Notice(Message text, string style = "notice") => Tag.Paragraph(style, text);
     }
 
     /// <summary>Renders whether this exporter currently sends alerts; null if alerting is not configured.</summary>
@@ -107,12 +104,14 @@ internal sealed class StatusEndpoint(
             return null;
         }
         var role = sends ? UiMessages.SendsAlerts : UiMessages.SendsNoAlerts;
-        return Markup.From(
-            $"""
-
-            <p class="alerting">{role} {UiMessages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing)}
-            (<a href="api/v1/alerts">JSON</a>).</p>
-            """
+        return Tag.Paragraph(
+            "alerting",
+            role,
+            " ",
+            UiMessages.OwnEvaluation(view.Firing, view.Alerts.Length - view.Firing),
+            " (",
+            Tag.Link("api/v1/alerts", "JSON"),
+            ")."
         );
     }
 
@@ -138,10 +137,8 @@ internal sealed class StatusEndpoint(
     private Markup Elsewhere(string requested)
     {
         var links = peers.Select(peer =>
-            Markup.From(
-                $"""<a href="{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(requested)}">{peer.Authority}</a>"""
-            )
+            Tag.Link($"{peer.AbsoluteUri}?cluster={Uri.EscapeDataString(requested)}", peer.Authority)
         );
-        return Markup.From($"""<p>{UiMessages.PolledElsewhere(Markup.Join(links, ", "))}</p>""");
+        return Tag.Plain("p", UiMessages.PolledElsewhere(Markup.Join(links, ", ")));
     }
 }

@@ -83,11 +83,16 @@ internal sealed class WebEndpoints
         {
             new ExactRoute(path).Map(routes, name, handler).WithOrder(path == TelemetryPath ? -1 : 0);
         }
-        new ExactRoute($"{ApiEndpoints.Clusters}/", isPrefix: true).Map(routes, $"{ApiEndpoints.Clusters}/NAME", ReadOnly(_api.ClusterAsync));
+        new ExactRoute($"{ApiEndpoints.Clusters}/", isPrefix: true).Map(
+            routes,
+            $"{ApiEndpoints.Clusters}/NAME",
+            ReadOnly(_api.ClusterAsync)
+        );
         new ExactRoute(WebPaths.Api, isPrefix: true).Map(routes, "other", ReadOnly(ApiEndpoints.UnknownAsync));
     }
 
-    public void MapFallback(IEndpointRouteBuilder routes) => new ExactRoute("/", isPrefix: true).Map(routes, "other", NotFoundAsync);
+    public void MapFallback(IEndpointRouteBuilder routes) =>
+        new ExactRoute("/", isPrefix: true).Map(routes, "other", NotFoundAsync);
 
     private Task NotFoundAsync(HttpContext context) =>
         PlainText.WriteAsync(context, StatusCodes.Status404NotFound, $"no such page; metrics are at {TelemetryPath}\n");

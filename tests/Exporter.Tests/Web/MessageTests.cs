@@ -47,7 +47,7 @@ public sealed class MessageTests
     [Fact]
     public void NamesAreEscapedAndMarkupIsKeptInEveryLanguage()
     {
-        var html = Markup.From($"<p>{UiMessages.LastWorked(Messages.Hangs("<{0}>"), Markup.From($"<i>1</i>"))}</p>");
+        var html = Tag.Plain("p", UiMessages.LastWorked(Messages.Hangs("<{0}>"), Tag.Plain("i", "1")));
 
         Assert.Equal("<p>&lt;{0}&gt; is hung; the last one worked <i>1</i></p>", html.Render(Language.English));
         Assert.Equal("<p>&lt;{0}&gt; 卡死；上次成功：<i>1</i></p>", html.Render(Language.Chinese));

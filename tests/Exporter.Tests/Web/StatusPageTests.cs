@@ -105,7 +105,7 @@ public sealed partial class StatusPageTests
         await using var sends = await StatusSite.StartAsync(polled, alerting: Exposition.Samples.Alerting);
         Assert.Contains(
             "<p class=\"alerting\">This exporter sends the alerts to Alertmanager. By its own evaluation of all clusters: "
-                + "1 firing, 2 pending\n(",
+                + "1 firing, 2 pending (",
             await sends.TextAsync("/"),
             StringComparison.Ordinal
         );

@@ -7,8 +7,10 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class AlertItems
 {
-    public static readonly Markup CopyButton = Markup.From(
-        $"""<button type="button" class="hint copy-command">{UiMessages.Copy}</button>"""
+    public static readonly Markup CopyButton = Tag.Create(
+        "button",
+        [("type", "button"), ("class", "hint copy-command")],
+        UiMessages.Copy
     );
 
     public static Message GetSeverity(Alert alert) =>
@@ -24,8 +26,10 @@ internal static class AlertItems
     public static Message RenderOriginal(string sentence) =>
         UiMessages
             .Original(
-                Markup.From(
-                    $"""<details><summary>{UiMessages.OriginalText}</summary><p lang="en">{sentence}</p></details>"""
+                Tag.Plain(
+                    "details",
+                    Tag.Plain("summary", UiMessages.OriginalText),
+                    Tag.Create("p", [("lang", "en")], sentence)
                 )
             )
             .WithEnglish("");
@@ -50,7 +54,7 @@ internal static class AlertItems
     }
 
     public static Markup? RenderCommand(string command) =>
-        command.Length == 0 ? null : Markup.From($""" <span class="next"><code>{command}</code> {CopyButton}</span>""");
+        command.Length == 0 ? null : Markup.Join([" ", Tag.Span("next", Tag.Plain("code", command), " ", CopyButton)]);
 
     /// <summary>Builds the runbook link. The runbook page fills the cluster and the member into its commands.</summary>
     public static string Runbook(ClusterSnapshot snapshot, Alert alert)

@@ -10,21 +10,15 @@ internal static class Bar
     /// <param name="parts">The segments from left to right. Their shares add up to at most 1.</param>
     public static Markup Render(string className, params ReadOnlySpan<(double Share, string Class)> parts)
     {
-        var segments = new List<Markup>();
+        var segments = new List<(string Class, string X, string Width)>();
         var from = 0d;
         foreach (var (share, name) in parts)
         {
             var part = Math.Clamp(share, 0, 1 - from);
-            var (x, width) = (Place(from), Place(part));
-            segments.Add(Markup.From($"""<rect class="{name}" x="{x}" y="0" width="{width}" height="10"></rect>"""));
+            segments.Add((name, Place(from), Place(part)));
             from += part;
         }
-        return Markup.From(
-            $"""
-            <svg class="{className}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"
-            focusable="false"><rect class="track" x="0" y="0" width="1000" height="10"></rect>{segments}</svg>
-            """
-        );
+        return new BarTemplate { Class = className, Segments = segments };
     }
 
     private static string Place(double share) => (share * Width).ToString("0.##", CultureInfo.InvariantCulture);

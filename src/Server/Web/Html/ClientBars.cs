@@ -8,11 +8,11 @@ internal static class ClientBars
 {
     public static Markup? Render(SavedCluster? cluster) =>
         Row(UiMessages.RecentWrites, cluster?.Writes.Minutes ?? "") is { } writes
-            ? Markup.From(
-                $"""
-                <dl class="clients panel" data-key="clients" aria-label="The last six hours">
-                {writes}{Row(UiMessages.RecentReads, cluster!.Reads.Minutes)}</dl>
-                """
+            ? Tag.Create(
+                "dl",
+                [("class", "clients panel"), ("data-key", "clients"), ("aria-label", "The last six hours")],
+                writes,
+                Row(UiMessages.RecentReads, cluster!.Reads.Minutes)
             )
             : null;
 
@@ -35,8 +35,10 @@ internal static class ClientBars
                 : UiMessages.FailedFor(DurationText.Format(TimeSpan.FromMinutes(failed)));
         return parts.TrueForAll(part => part.Class == "track")
             ? null
-            : Markup.From(
-                $"""<div><dt>{name}</dt><dd>{Bar.Render("bar", [.. parts])}<span class="spoken">{words}</span></dd></div>"""
+            : Tag.Plain(
+                "div",
+                Tag.Plain("dt", name),
+                Tag.Plain("dd", Bar.Render("bar", [.. parts]), Tag.Span("spoken", words))
             );
     }
 

@@ -33,7 +33,7 @@ internal static class DetailView
 
     /// <summary>Renders the time of the data for browsers without JavaScript. Otherwise the header shows it.</summary>
     public static Markup RenderAge(ClusterSnapshot snapshot) =>
-        Markup.From($"""<p class="quiet plain">{UiMessages.AsOf(TimeText.At(snapshot.WallClockAt))}</p>""");
+        Tag.Paragraph("quiet plain", UiMessages.AsOf(TimeText.At(snapshot.WallClockAt)));
 
     /// <summary>Returns a value that status.js compares to announce status changes; "" before the first poll.</summary>
     public static string GetVerdict(ClusterStatus status) =>

@@ -29,7 +29,7 @@ internal static class DiskTables
     {
         var types = DiskFacts.NodeTypes(analysis.Storage.LeaderStat).ToList();
         return types.Count == 0
-            ? Markup.From($"""<p class="none">{UiMessages.NeedsLeader}</p>""")
+            ? Tag.Paragraph("none", UiMessages.NeedsLeader)
             : Markup.Join(types.Where(IsInUse).Select(node => ByIdc(analysis.Storage, node.Type, node.Space)));
     }
 
@@ -50,7 +50,7 @@ internal static class DiskTables
 
     public static Markup? Progress(ClusterAnalysis analysis) =>
         DiskReports.Progress(analysis) is { Rows.IsEmpty: false } table
-            ? Markup.From($"""<div data-key="progress">{Table.Render(UiMessages.DisksToRepairOrDrop, table)}</div>""")
+            ? Tag.Keyed("progress", Table.Render(UiMessages.DisksToRepairOrDrop, table))
             : null;
 
     public static Markup NotNormal(ClusterSnapshot snapshot)
@@ -122,26 +122,24 @@ internal static class DiskTables
     private static Markup RenderAsText(IdcReading idc, IdcReserve? reserve)
     {
         var usable = DiskFacts.Usable(idc);
-        var count = Markup.From($"<b>{HtmlText.Count(usable ?? idc.Available)}</b>");
+        var count = Tag.Plain("b", HtmlText.Count(usable ?? idc.Available));
         var state = Message.ForState(usable is null ? "available" : "usable");
         List<Markup> parts =
         [
-            Markup.From($"{Key("data")}{UiMessages.InStateOf(count, state, HtmlText.Count(idc.Total))}"),
+            Markup.Join([Key("data"), UiMessages.InStateOf(count, state, HtmlText.Count(idc.Total))]),
             .. from other in OtherStates.Prepend(new("expired", idc => idc.Expired, "warn"))
             where other.Count(idc) is null or > 0
             let text = UiMessages.InState(HtmlText.Count(other.Count(idc)), Message.ForState(other.State))
-            select Markup.From($"{Key(other.Class)}{text}"),
+            select Markup.Join([Key(other.Class), text]),
         ];
         if (reserve is { Usable: var free, Used: var used })
         {
             var chunks = long.CreateSaturating((Int128)free + used);
-            parts.Add(Markup.From($"{UiMessages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks))}"));
+            parts.Add(UiMessages.ChunksFree(HtmlText.Count(free), HtmlText.Count(chunks)));
         }
-        return Markup.Join(
-            parts.Select((part, i) => Markup.From($"<span>{part}{(i < parts.Count - 1 ? ", " : "")}</span>"))
-        );
+        return Markup.Join(parts.Select((part, i) => Tag.Plain("span", part, i < parts.Count - 1 ? ", " : "")));
     }
 
     private static Markup Key(string className) =>
-        Markup.From($"""<i class="key {className}" aria-hidden="true"></i>""");
+        Tag.Create("i", [("class", $"key {className}"), ("aria-hidden", "true")]);
 }

@@ -44,9 +44,7 @@ internal static class HostTable
             .AddNumber(UiMessages.WritableDisks, host => ReportCell.Count<int>(host.Disks))
             .Build("hosts");
         var list = Table.Render(caption, table);
-        return Markup.From(
-            $"""<div data-key="list">{list}{disks}{RenderUnverified(analysis.Services)}<p class="none">{updated}</p></div>"""
-        );
+        return Tag.Keyed("list", list, disks, RenderUnverified(analysis.Services), Tag.Paragraph("none", updated));
     }
 
     private static ReportCell State(Liveness? liveness) =>
@@ -69,7 +67,7 @@ internal static class HostTable
     private static Markup Link(string cluster, string host)
     {
         var url = $"?cluster={Uri.EscapeDataString(cluster)}&host={Uri.EscapeDataString(host)}#hosts";
-        return Markup.From($"""<a href="{url}">{HtmlText.Address(host)}</a>""");
+        return Tag.Link(url, HtmlText.Address(host));
     }
 
     private static Markup Disks(DiskHealths healths, HostSpace host)

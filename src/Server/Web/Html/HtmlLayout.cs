@@ -58,9 +58,8 @@ internal sealed class HtmlLayout(string telemetryPath)
 internal sealed record AutoRefresh(DateTimeOffset? At, TimeSpan Interval)
 {
     public Markup Attributes =>
-        Markup.From(
-            $"""
-             data-at="{(At is { } at ? JsonText.FormatTime(at) : "")}" data-every="{Interval.TotalSeconds}"
-            """
+        Tag.Attributes(
+            ("data-at", At is { } at ? JsonText.FormatTime(at) : ""),
+            ("data-every", Interval.TotalSeconds.ToString(CultureInfo.InvariantCulture))
         );
 }

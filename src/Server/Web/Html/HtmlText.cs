@@ -6,10 +6,10 @@ namespace ClustermgrExporter.Web.Html;
 /// <summary>Formats values as HTML. An unknown value is shown as a dash, never as 0 or blank.</summary>
 internal static class HtmlText
 {
-    public static readonly Markup Unknown = Markup.From(
-        $"""
-        <span class="unknown"><span aria-hidden="true">–</span><span class="spoken">{UiMessages.NotKnown}</span></span>
-        """
+    public static readonly Markup Unknown = Tag.Span(
+        "unknown",
+        Tag.Create("span", [("aria-hidden", "true")], Markup.FromHtml("–")),
+        Tag.Span("spoken", UiMessages.NotKnown)
     );
 
     /// <summary>Formats a number with thousands separators and a typographic minus sign.</summary>
@@ -49,17 +49,15 @@ internal static class HtmlText
     /// <summary>Renders host:port so that a narrow screen wraps it before the port.</summary>
     public static Markup Address(string name) =>
         name.LastIndexOf(':') is var colon and > 0
-            ? Markup.From($"{name[..colon]}<wbr>{name[colon..]}")
+            ? Markup.Join([name[..colon], Markup.FromHtml("<wbr>"), name[colon..]])
             : Markup.FromText(name);
 
-    public static Markup Highlight(bool highlight, Markup value) =>
-        highlight ? Markup.From($"""<span class="odd">{value}</span>""") : value;
+    public static Markup Highlight(bool highlight, Markup value) => highlight ? Tag.Span("odd", value) : value;
 
     public static Markup Highlight(Message text) => Highlight(true, Markup.FromText(text));
 
     /// <summary>Renders a note in place of, or below, a table. The key identifies the element for morph.js.</summary>
-    public static Markup Note(Message text, string key) =>
-        Markup.From($"""<p class="none" data-key="{key}">{text}</p>""");
+    public static Markup Note(Markup text, string key) => Tag.Create("p", [("class", "none"), ("data-key", key)], text);
 
-    public static Markup Quiet(Message text) => Markup.From($"""<span class="quiet">{text}</span>""");
+    public static Markup Quiet(Message text) => Tag.Span("quiet", text);
 }

@@ -10,7 +10,7 @@ internal static class IncidentView
     public static Markup RenderLink(IncidentRecord incident)
     {
         var url = $"?incident={incident.Id}&cluster={Uri.EscapeDataString(incident.Cluster)}";
-        return Markup.From($"""<a href="{url}">{incident.Headline}</a>""");
+        return Tag.Link(url, incident.Headline);
     }
 
     /// <summary>Renders an incident without its alerts, for the runbook page.</summary>
@@ -29,11 +29,11 @@ internal static class IncidentView
         var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
         return status.Analysis.Paging.Open.FirstOrDefault(open => open.Cause == incident.Cause)
                 is { Key.Kind: var name, Since: var since }
-                ? Markup.From($" {UiMessages.Paged($"{name}", TimeText.At(status.Snapshot.ToWallClock(since)))}")
+                ? Markup.Join([" ", UiMessages.Paged($"{name}", TimeText.At(status.Snapshot.ToWallClock(since)))])
             : pages.MinBy(alert => alert.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
             && !status.Analysis.Diagnosis.Holds(ConditionKind.ClientsCannotWrite)
-                ? Markup.From($" {AlertItems.RenderPending(next, fires, status.Snapshot.WallClockAt)}")
+                ? Markup.Join([" ", AlertItems.RenderPending(next, fires, status.Snapshot.WallClockAt)])
             : null;
     }
 }

@@ -50,7 +50,7 @@ internal sealed class Language(string code, Func<string[]> readLines)
     {
         var (code, name) = this == Chinese ? (English.Code, "English") : (Chinese.Code, "中文");
         var query = QueryString.Create(request.Query.Where(parameter => parameter.Key != "lang")).Add("lang", code);
-        return Markup.From($"""<li><a href="{query.Value}" lang="{code}" hreflang="{code}">{name}</a></li>""");
+        return Tag.Plain("li", Tag.Create("a", [("href", query.Value), ("lang", code), ("hreflang", code)], name));
     }
 
     public string GetFormat(Message message) => Table.GetValueOrDefault(message.Key, message.English);

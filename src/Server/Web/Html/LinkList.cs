@@ -9,7 +9,7 @@ internal static class LinkList
     /// <param name="cluster">The cluster that the links select; null for all clusters.</param>
     public static Markup Render(SiteLinks links, ImmutableArray<Uri> peers, string? cluster) =>
         Markup.Join([
-            .. peers.Select(peer => Markup.From($"""<li><a href="{peer.AbsoluteUri}">{peer.Authority}</a></li> """)),
+            .. peers.Select(peer => Item(peer.Authority, peer.AbsoluteUri)),
             Item("Grafana", links.Grafana, Dashboard(cluster)),
             Item(
                 "Prometheus",
@@ -20,7 +20,9 @@ internal static class LinkList
         ]);
 
     private static Markup? Item(string name, Uri? root, string page) =>
-        root is null ? null : Markup.From($"""<li><a href="{root.AbsoluteUri.TrimEnd('/')}/{page}">{name}</a></li> """);
+        root is null ? null : Item(name, $"{root.AbsoluteUri.TrimEnd('/')}/{page}");
+
+    private static Markup Item(string name, string url) => Markup.Join([Tag.Plain("li", Tag.Link(url, name)), " "]);
 
     private static string Dashboard(string? cluster) =>
         cluster is null ? "d/clustermgr-fleet" : $"d/clustermgr-cluster?var-cluster={Uri.EscapeDataString(cluster)}";

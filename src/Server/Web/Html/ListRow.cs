@@ -103,9 +103,7 @@ internal static class ListRow
 
         return
         [
-            Markup.From(
-                $"""<a href="?cluster={Uri.EscapeDataString(name)}">{name}</a>{RenderLabels(status.Snapshot)}"""
-            ),
+            Markup.Join([Tag.Link($"?cluster={Uri.EscapeDataString(name)}", name), RenderLabels(status.Snapshot)]),
             new ListStatusTemplate
             {
                 Status = status,
@@ -137,7 +135,7 @@ internal static class ListRow
     public static Markup? RenderLabels(ClusterSnapshot snapshot) =>
         !GetLabels(snapshot).Any()
             ? null
-            : Markup.From($""" <small class="labels">{string.Join(", ", GetLabels(snapshot))}</small>""");
+            : Markup.Join([" ", Tag.Create("small", [("class", "labels")], string.Join(", ", GetLabels(snapshot)))]);
 
     private static IEnumerable<string> GetLabels(ClusterSnapshot snapshot) =>
         snapshot.Settings.Labels.Remove("simulated").Select(label => $"{label.Key}: {label.Value}");
@@ -180,13 +178,11 @@ internal static class ListRow
 
     private static Markup? Space(double? share) =>
         share is { } writable
-            ? Markup.From(
-                $"""
-                <span class="share">
-                {Bar.Render("bar", (writable, "data"))}
-                <span class="num">{HtmlText.Percent(writable, 1)}</span>
-                </span>
-                """
+            ? Tag.Span(
+                "share",
+                Bar.Render("bar", (writable, "data")),
+                " ",
+                Tag.Span("num", HtmlText.Percent(writable, 1))
             )
             : null;
 }

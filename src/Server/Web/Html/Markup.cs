@@ -1,13 +1,12 @@
-using System.Runtime.CompilerServices;
+using System.Diagnostics.CodeAnalysis;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>HTML from a template, or an inline fragment from an interpolated string.
-/// Literal parts are trusted; interpolated values are escaped unless
-/// they are Markup. Messages are translated later, when the language of the request is known.</summary>
+/// <summary>HTML from a template or from <see cref="Tag"/>. Text that is converted to it is escaped. Messages are
+/// translated later, when the language of the request is known.</summary>
 internal sealed class Markup
 {
     private static readonly HtmlEncoder FormatEncoder = HtmlEncoder.Create(UnicodeRanges.All);
@@ -15,7 +14,11 @@ internal sealed class Markup
     private readonly StringBuilder _html = new();
     private readonly List<(int Position, object Value)> _deferred = [];
 
-    public static Markup From(AppendInterpolatedStringHandler html) => html.Markup;
+    [return: NotNullIfNotNull(nameof(text))]
+    public static implicit operator Markup?(string? text) => text is null ? null : FromText(text);
+
+    [return: NotNullIfNotNull(nameof(text))]
+    public static implicit operator Markup?(Message? text) => text is null ? null : FromText(text);
 
     /// <summary>Wraps trusted HTML without escaping it.</summary>
     public static Markup FromHtml(string html)
@@ -25,16 +28,11 @@ internal sealed class Markup
         return markup;
     }
 
-    public static Markup FromTemplate(Template template)
-    {
-        var markup = new Markup();
-        markup._deferred.Add((0, template));
-        return markup;
-    }
+    public static Markup FromTemplate(Template template) => Defer(template);
 
-    public static Markup FromText(string text) => From($"{text}");
+    public static Markup FromText(string text) => FromHtml(HtmlEncoder.Default.Encode(text));
 
-    public static Markup FromText(Message text) => From($"{text}");
+    public static Markup FromText(Message text) => Defer(text);
 
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
@@ -50,16 +48,17 @@ internal sealed class Markup
         return markup;
     }
 
-    /// <summary>Renders a class attribute with a leading space; null if the name is empty.</summary>
-    public static Markup? Class(string name) => name.Length > 0 ? From($" class=\"{name}\"") : null;
-
-    private void Add(Markup? part)
+    private static Markup Defer(object value)
     {
-        if (part is not null)
-        {
-            _deferred.AddRange(part._deferred.Select(entry => (_html.Length + entry.Position, entry.Value)));
-            _html.Append(part._html);
-        }
+        var markup = new Markup();
+        markup._deferred.Add((0, value));
+        return markup;
+    }
+
+    private void Add(Markup part)
+    {
+        _deferred.AddRange(part._deferred.Select(entry => (_html.Length + entry.Position, entry.Value)));
+        _html.Append(part._html);
     }
 
     public string Render(Language language)
@@ -94,28 +93,4 @@ internal sealed class Markup
             ),
             _ => HtmlEncoder.Default.Encode(string.Create(CultureInfo.InvariantCulture, $"{value}")),
         };
-
-    /// <summary>Appends an interpolated string to a new Markup.</summary>
-    [InterpolatedStringHandler]
-    public readonly struct AppendInterpolatedStringHandler
-    {
-        public AppendInterpolatedStringHandler(int literalLength, int holes) => Markup = new();
-
-        public Markup Markup { get; }
-
-        public void AppendLiteral(string markup) => Markup._html.Append(markup);
-
-        public void AppendFormatted(Markup? part) => Markup.Add(part);
-
-        public void AppendFormatted(IEnumerable<Markup?> parts) => Markup.Add(Join(parts));
-
-        public void AppendFormatted(Markup?[] parts) => Markup.Add(Join(parts));
-
-        public void AppendFormatted(Message text) => Markup._deferred.Add((Markup._html.Length, text));
-
-        public void AppendFormatted(string? text) => Markup._html.Append(HtmlEncoder.Default.Encode(text ?? ""));
-
-        public void AppendFormatted<T>(T number)
-            where T : struct, IFormattable => AppendFormatted(number.ToString(null, CultureInfo.InvariantCulture));
-    }
 }

@@ -17,13 +17,16 @@ internal static class SpacePlots
             .ToList();
         return types.Count == 0
             ? HtmlText.Note(UiMessages.NeedsLeader, "gauge")
-            : Markup.From(
-                $"{types.Select(node => Gauge(analysis, node.Type, node.Space, types.Count > 1))}{Explained}"
-            );
+            : Markup.Join([
+                .. types.Select(node => Gauge(analysis, node.Type, node.Space, types.Count > 1)),
+                Explained,
+            ]);
     }
 
-    private static readonly Markup Explained = Markup.From(
-        $"""<p class="quiet" data-key="explained"><small>{UiMessages.WritableExplained}</small></p>"""
+    private static readonly Markup Explained = Tag.Create(
+        "p",
+        [("class", "quiet"), ("data-key", "explained")],
+        Tag.Plain("small", UiMessages.WritableExplained)
     );
 
     public static Markup Render(ImmutableArray<Sample> samples) =>

@@ -87,9 +87,7 @@ internal static class SummaryTiles
     private static Markup Margin(ClusterAnalysis analysis) =>
         Tile(
             UiMessages.FaultTolerance,
-            analysis.Raft.QuorumMargin < 0
-                ? Markup.From($"{UiMessages.QuorumIsLost}")
-                : HtmlText.Count(analysis.Raft.QuorumMargin),
+            analysis.Raft.QuorumMargin < 0 ? UiMessages.QuorumIsLost : HtmlText.Count(analysis.Raft.QuorumMargin),
             analysis is not { Raft.Voters: { } voters, Raft.Quorum: { } quorum } ? null
                 : voters == 1 ? UiMessages.OneVoter(quorum)
                 : UiMessages.Voters(voters, quorum),
@@ -171,14 +169,14 @@ internal static class SummaryTiles
         bool highlightDetail = false
     )
     {
-        var detail =
-            $"{detailText}".Length == 0
-                ? null
-                : Markup.From($"<small>{HtmlText.Highlight(highlightDetail, Markup.FromText(detailText!))}</small>");
-        var (style, key) = (highlight ? "tile ill" : "tile", $"{label}");
-        return Markup.From(
-            $"""<div class="{style}" data-key="{key}"><dt>{label}</dt><dd><b>{value}</b>{detail}</dd></div>"""
-        );
+        var detail = $"{detailText}".Length == 0 ? null : HtmlText.Highlight(highlightDetail, detailText!);
+        return new TileTemplate
+        {
+            Label = label,
+            Value = value,
+            Detail = detail,
+            IsIll = highlight,
+        };
     }
 
     private static Markup Requests(ClientRequests measured)
@@ -186,7 +184,7 @@ internal static class SummaryTiles
         var requests = new RequestsDocument(measured);
         return Tile(
             UiMessages.FailedRequests,
-            Markup.From($"{requests.FormatFailures() ?? "–"}"),
+            requests.FormatFailures() ?? "–",
             requests.Describe(),
             measured.Get(AccessState.Failing).Concat(measured.Get(AccessState.Down)).Any()
         );

@@ -10,9 +10,8 @@ internal static class Table
     public static Markup Render(Message caption, ReportTable table) =>
         new TableTemplate { Caption = caption, Data = table };
 
-    /// <param name="key">Identifies the element for morph.js.</param>
     public static Markup WithNote(string key, Markup? table, Message note) =>
-        Markup.From($"""<div data-key="{key}">{table}<p class="none">{note}</p></div>""");
+        Tag.Keyed(key, table, Tag.Paragraph("none", note));
 
     public static Markup Cells(ImmutableArray<ReportColumn> columns, IEnumerable<Markup?> cells) =>
         Markup.Join(
@@ -21,10 +20,14 @@ internal static class Table
 
     private static Markup RenderCell(ReportColumn column, Markup value, bool isRowHeader) =>
         isRowHeader
-            ? Markup.From($"""<th scope="row" role="rowheader">{value}</th>""")
-            : Markup.From($"""<td role="cell"{Class(column)} data-of="{column.Label}">{value}</td>""");
+            ? Tag.Create("th", [("scope", "row"), ("role", "rowheader")], value)
+            : Tag.Create(
+                "td",
+                [("role", "cell"), ("class", column.IsNumeric ? "num" : null), ("data-of", column.Label)],
+                value
+            );
 
-    public static Markup? Class(ReportColumn column) => Markup.Class(column.IsNumeric ? "num" : "");
+    public static Markup? Class(ReportColumn column) => Tag.Class(column.IsNumeric ? "num" : "");
 
     public static Markup Render(ReportCell cell) =>
         cell.Html ?? (cell.Text == ReportCell.Unknown ? HtmlText.Unknown : Markup.FromText(cell.Text));

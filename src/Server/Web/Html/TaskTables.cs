@@ -17,14 +17,14 @@ internal static class TaskTables
         var unknown = switches
             .Where(entry => TaskSwitches.GetState(entry.Key, entry.Reading) == SwitchState.Unknown)
             .ToList();
-        var keys = Markup.Join(unknown.Select(entry => Markup.From($"<code>{entry.Key}</code>")), ", ");
+        var keys = Markup.Join(unknown.Select(entry => Tag.Plain("code", entry.Key)), ", ");
         var rest =
             unknown.Count == 0
                 ? null
-                : Markup.From($"""<p class="none" data-key="unknown">{UiMessages.SwitchesUnknown} {keys}.</p>""");
+                : HtmlText.Note(Markup.Join([UiMessages.SwitchesUnknown, " ", keys, "."]), "unknown");
         var known = TaskReports.Switches(snapshot, switches.Except(unknown));
         return known.Rows.IsEmpty
-            ? rest ?? Markup.From($"""<p class="none">{UiMessages.SwitchesNotRead}</p>""")
+            ? rest ?? Tag.Paragraph("none", UiMessages.SwitchesNotRead)
             : Markup.Join([Table.Render(UiMessages.SwitchesCaption, known), rest]);
     }
 
@@ -49,7 +49,7 @@ internal static class TaskTables
         );
         return snapshot.Settings.SchedulerInterval == TimeSpan.Zero
             ? null
-            : Markup.From($"""<p data-key="scheduler">Scheduler: {state}.</p>""");
+            : Tag.Create("p", [("data-key", "scheduler")], "Scheduler: ", state, ".");
     }
 
     public static Markup Volumes(VolumeReading? volumes)

@@ -22,6 +22,6 @@ internal static class TimeText
         var utc = time.UtcDateTime;
         var iso = JsonText.FormatTime(time);
         var text = utc.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
-        return Markup.From($"""<time datetime="{iso}" data-told="{form}">{before}{text}</time>""");
+        return Tag.Create("time", [("datetime", iso), ("data-told", form)], before, text);
     }
 }

@@ -22,8 +22,6 @@ internal static class VerdictText
     {
         var level = GetLevel(status);
         var words = status.Incidents is [var worst, ..] ? worst.Headline : status.VerdictMessage;
-        return Markup.From(
-            $"""<span class="verdict {GetCssClass(level)}">{StateIcon.GetIcon(level)}<span>{words}</span></span>"""
-        );
+        return Tag.Span($"verdict {GetCssClass(level)}", StateIcon.GetIcon(level), Tag.Plain("span", words));
     }
 }

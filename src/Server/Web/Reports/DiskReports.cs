@@ -24,9 +24,7 @@ internal static class DiskReports
             .Build("disks that are not normal", key: record => $"{record.Disk.Id} {record.State.Name}");
 
     private static ReportCell State(Message state, bool isBroken) =>
-        isBroken
-            ? new($"{state}") { Html = Markup.From($"""<span class="bad">{state}</span>""") }
-            : ReportCell.From(state);
+        isBroken ? new($"{state}") { Html = Tag.Span("bad", state) } : ReportCell.From(state);
 
     public static ReportTable Unhealthy(DiskAnalysis analysis) =>
         new TableBuilder<UnhealthyDisk>(analysis.Health.Unhealthy.Take(Thresholds.MaxDiskRows))
@@ -59,7 +57,7 @@ internal static class DiskReports
             disk.Done == 0
                 ? Messages.Left(HtmlText.Count(disk.Total))
                 : UiMessages.PartOf(HtmlText.Count(disk.Done), HtmlText.Count(disk.Total));
-        return new($"{moved}") { Html = Markup.From($"""{bar}<span class="legend">{moved}</span>""") };
+        return new($"{moved}") { Html = Markup.Join([bar, Tag.Span("legend", moved)]) };
     }
 
     private static ReportCell Rate(ClusterAnalysis analysis, DiskProgress disk) =>

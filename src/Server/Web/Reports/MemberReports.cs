@@ -52,7 +52,7 @@ internal static class MemberReports
         var reason = FindIncident(analysis, member) is { } incident
             ? HtmlText.Highlight(GetReason(incident, member.Name))
             : null;
-        var html = Markup.From($"""<span class="named">{icon}<span>{name} {reason}</span></span>""");
+        var html = Tag.Span("named", icon, Tag.Plain("span", name, " ", reason));
         return new(member.Name) { Html = html };
     }
 
@@ -91,9 +91,7 @@ internal static class MemberReports
         peer.IsLeader ? Role(Message.ForState("leader"), leads: true) : ReportCell.State(peer.Role);
 
     private static ReportCell Role(Message role, bool leads) =>
-        leads
-            ? new($"{role}") { Html = Markup.From($"""<span class="strong">{role}</span>""") }
-            : ReportCell.From(role);
+        leads ? new($"{role}") { Html = Tag.Span("strong", role) } : ReportCell.From(role);
 
     /// <summary>Formats the applied index, with its distance from the commit index if it lags.</summary>
     private static ReportCell Applied(RaftReading? raft) =>
@@ -101,7 +99,10 @@ internal static class MemberReports
         {
             Html =
                 raft is { Commit: { } commit, Applied: { } applied } && commit > applied
-                    ? Markup.From($"{applied} <small>({UiMessages.Behind(HtmlText.Count(commit - applied))})</small>")
+                    ? Markup.Join([
+                        $"{applied} ",
+                        Tag.Plain("small", "(", UiMessages.Behind(HtmlText.Count(commit - applied)), ")"),
+                    ])
                     : null,
         };
 
@@ -117,8 +118,8 @@ internal static class MemberReports
             return ReportCell.State(word);
         }
         var detail = member.Detail.Length > 0 ? $": {member.Detail}" : "";
-        var since = snapshot.ToWallClock(member.Since) is { } time ? Markup.From($", {TimeText.For(time)}") : null;
-        return new(word) { Html = Markup.From($"{HtmlText.Highlight(Message.ForState(word))}{detail}{since}") };
+        var since = snapshot.ToWallClock(member.Since) is { } time ? Markup.Join([", ", TimeText.For(time)]) : null;
+        return new(word) { Html = Markup.Join([HtmlText.Highlight(Message.ForState(word)), detail, since]) };
     }
 
     private static IEnumerable<Message> Progress(PeerReading peer) =>

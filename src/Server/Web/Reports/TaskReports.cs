@@ -80,7 +80,7 @@ internal static class TaskReports
     private static ReportCell Quiet(string text, string stateOnPage) =>
         new(text) { Html = HtmlText.Quiet(Message.ForState(stateOnPage)) };
 
-    private static Markup Code(string text) => Markup.From($"<code>{text}</code>");
+    private static Markup Code(string text) => Tag.Plain("code", text);
 
     /// <returns>The counts per IDC; null if all are zero.</returns>
     private static ReportCell? CountByIdc(IEnumerable<ServiceCount> idcs, Func<ServiceCount, long> count)
@@ -91,7 +91,7 @@ internal static class TaskReports
             : new(string.Join(", ", some.Select(idc => $"{idc.Idc} {HtmlText.Count(count(idc))}")))
             {
                 Html = Markup.Join(
-                    some.Select(idc => Markup.From($"{idc.Idc} <b>{HtmlText.Count(count(idc))}</b>")),
+                    some.Select(idc => Markup.Join([$"{idc.Idc} ", Tag.Plain("b", HtmlText.Count(count(idc)))])),
                     ", "
                 ),
             };

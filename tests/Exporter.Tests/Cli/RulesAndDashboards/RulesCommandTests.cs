@@ -81,7 +81,7 @@ public sealed class RulesCommandTests
         Assert.Equal(2, CommandOutput.Run("rules", $"--output={file}", "--drop=Nothing").Exit);
         Assert.Equal("before", File.ReadAllText(file));
 
-        Assert.Equal((0, "", $"written to {link}\n"), CommandOutput.Run("rules", $"--output={link}"));
+        Assert.Equal((0, "", $"written to {link}\n{ProfileHint}"), CommandOutput.Run("rules", $"--output={link}"));
         Assert.Equal(("rules.yaml", Print()), (new FileInfo(link).LinkTarget, File.ReadAllText(file)));
         Assert.Equal([link, file], Directory.GetFileSystemEntries(folder.Path).Order());
     }
@@ -410,7 +410,10 @@ public sealed class RulesCommandTests
     {
         var (exit, output, error) = CommandOutput.Run(["rules", .. flags]);
         Assert.Equal(0, exit);
-        Assert.Equal(!flags.Any(flag => flag.StartsWith("--profile", StringComparison.Ordinal)), error.EndsWith(ProfileHint, StringComparison.Ordinal));
+        Assert.Equal(
+            !flags.Any(flag => flag.StartsWith("--profile", StringComparison.Ordinal)),
+            error.EndsWith(ProfileHint, StringComparison.Ordinal)
+        );
         error = error.Replace(ProfileHint, "", StringComparison.Ordinal);
         error = Regex.Replace(error, "(?m)^warning: .*\n", ""); // ignore warnings about short delays and the watchdog
         // Renaming the page severity prints a reminder to update the Alertmanager route.
