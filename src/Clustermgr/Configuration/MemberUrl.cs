@@ -56,16 +56,16 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         var rest = text[(scheme.Length + 3)..].TrimEnd('/');
         var authority = Authority(rest);
         var path = rest[authority.Length..];
+        var root = $"{scheme}://{WithPort(authority, usual.Number)}";
         error =
             scheme is not ("http" or "https")
                 ? $"{Quoted.From(text)} has the scheme {Quoted.From(scheme)}; only http and https are supported"
             : (path.Length > 0 && !withPath) || path.AsSpan().ContainsAny("?#\\") || ApiPaths.Any(path.EndsWith)
-                ? $"has more than host and port; write {Quoted.From($"{scheme}://{WithPort(authority, usual.Number)}")} "
-                    + "alone, the paths are known"
+                ? $"has more than host and port; write {Quoted.From(root)} " + "alone, the paths are known"
             : path.AsSpan().ContainsAnyExcept(PathCharacters)
             || path.Split('/').Skip(1).Any(part => part is "" or "." or "..")
                 ? $"has the path {Quoted.From(path)}; where a proxy has a member below a path, write "
-                    + $"{Quoted.From($"{scheme}://{WithPort(authority, usual.Number)}/node-1")}, of letters, digits and -._~"
+                    + $"{Quoted.From($"{root}/node-1")}, of letters, digits and -._~"
             : "";
         return error.Length > 0 ? null : ParseAuthority(scheme, authority, path, usual, out error);
     }
@@ -146,7 +146,8 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         error =
             host.Length == 0 ? $"{written} has no host; write {scheme}://host:{usual.Number}"
             : host.Contains(':') && host[0] != '['
-                ? $"{Quoted.From(authority)} has an IPv6 address without brackets; write {scheme}://[address]:{usual.Number}"
+                ? $"{Quoted.From(authority)} has an IPv6 address without brackets; write "
+                    + $"{scheme}://[address]:{usual.Number}"
             : !hasPort
                 ? $"{written} has no port; {usual.Clause} on {usual.Number}: write {scheme}://{host}:{usual.Number}"
             : !IsPort(authority[(colon + 1)..], out port)
