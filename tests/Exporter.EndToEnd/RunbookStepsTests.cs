@@ -34,6 +34,9 @@ public sealed partial class RunbookStepsTests
         await using var cluster = LocalCluster.Start(
             new SimulatorOptions
             {
+                Version = command.Contains("/cluster/set", StringComparison.Ordinal)
+                    ? ServerVersion.Master2026
+                    : new SimulatorOptions().Version,
                 FirstLeader = 1,
                 SchedulersRun = true,
                 ShardnodesPerIdc = 1,
