@@ -1,4 +1,3 @@
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Hosting;
 
 namespace ClustermgrExporter.Tests;

@@ -3,7 +3,6 @@ using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using Microsoft.Extensions.Hosting;
 

@@ -1,4 +1,3 @@
-using Clustermgr.Client;
 using ClustermgrExporter.Web;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.Extensions.Hosting;

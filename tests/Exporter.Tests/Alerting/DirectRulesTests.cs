@@ -1,6 +1,3 @@
-using ClustermgrExporter.RuleEngine.PromQl;
-using ClustermgrExporter.RuleEngine.Templates;
-
 namespace ClustermgrExporter.Tests.Alerting;
 
 /// <summary>Tests which alerts the exporter sends to Alertmanager itself, and which PromQL and template features its

@@ -1,4 +1,3 @@
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Tests.Alerts;

@@ -1,5 +1,4 @@
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Html;

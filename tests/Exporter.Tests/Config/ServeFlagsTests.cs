@@ -1,5 +1,4 @@
 using System.CommandLine;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Web;
 using Serilog.Events;

@@ -1,11 +1,8 @@
-using System.Text.Json.Nodes;
-using Clustermgr.Configuration;
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Explored;
-using ClustermgrSimulator;
 
 namespace ClustermgrExporter.Tests.Released;
 

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Alerts;
-
 namespace ClustermgrExporter.Tests.Repository;
 
 public sealed class LayeringTests

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Tests.Web;

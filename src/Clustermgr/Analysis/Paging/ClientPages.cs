@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;

@@ -1,8 +1,6 @@
-using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
-using Clustermgr.Sources;
 
 namespace Clustermgr.Analysis.Paging;
 

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Commands.Rehearse;

@@ -1,6 +1,4 @@
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Polling;
-using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Terminal;
 using ClustermgrSimulator.Scenarios;
 

@@ -1,6 +1,5 @@
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

@@ -3,8 +3,6 @@ using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling;
-using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;

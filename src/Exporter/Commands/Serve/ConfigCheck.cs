@@ -1,5 +1,4 @@
 using Clustermgr.Admin;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;

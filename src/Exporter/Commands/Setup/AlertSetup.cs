@@ -3,7 +3,6 @@ using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.Setup;
 

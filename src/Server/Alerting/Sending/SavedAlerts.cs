@@ -1,5 +1,4 @@
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Polling.Saved;
