@@ -39,22 +39,22 @@ internal static class HtmlText
     }
 
     public static Markup OrUnknown<T>(T? value, Func<T, string> text)
-        where T : struct => value is { } known ? Markup.FromText(text(known)) : Unknown;
+        where T : struct => value is { } known ? text(known) : Unknown;
 
     public static Markup OrUnknown<T>(T? value, Func<T, Markup> shown)
         where T : struct => value is { } known ? shown(known) : Unknown;
 
-    public static Markup OrUnknown(Message? text) => text is null ? Unknown : Markup.FromText(text);
+    public static Markup OrUnknown(Message? text) => text ?? Unknown;
 
     /// <summary>Renders host:port so that a narrow screen wraps it before the port.</summary>
     public static Markup Address(string name) =>
         name.LastIndexOf(':') is var colon and > 0
             ? Markup.Join([name[..colon], Markup.FromHtml("<wbr>"), name[colon..]])
-            : Markup.FromText(name);
+            : name;
 
     public static Markup Highlight(bool highlight, Markup value) => highlight ? Tag.Span("odd", value) : value;
 
-    public static Markup Highlight(Message text) => Highlight(true, Markup.FromText(text));
+    public static Markup Highlight(Message text) => Highlight(true, text);
 
     /// <summary>Renders a note in place of, or below, a table. The key identifies the element for morph.js.</summary>
     public static Markup Note(Markup text, string key) => Tag.Create("p", [("class", "none"), ("data-key", key)], text);

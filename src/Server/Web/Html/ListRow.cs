@@ -115,13 +115,13 @@ internal static class ListRow
                 HtmlText.OrUnknown(analysis.Clients.Writes?.Word)
             ),
             Leader(analysis.Raft.DescribeLeader()),
-            HtmlText.Highlight(up < members, Markup.FromText(UiMessages.PartOf(up, members))),
+            HtmlText.Highlight(up < members, UiMessages.PartOf(up, members)),
             HtmlText.OrUnknown(
                 analysis.Raft.QuorumMargin,
                 margin =>
                     HtmlText.Highlight(
                         SummaryTiles.IsMarginLow(margin, members),
-                        margin < 0 ? Markup.FromText(UiMessages.QuorumIsLost) : HtmlText.Count((int?)margin)
+                        margin < 0 ? UiMessages.QuorumIsLost : HtmlText.Count((int?)margin)
                     )
             ),
             HtmlText.OrUnknown(

@@ -14,10 +14,11 @@ internal sealed class Markup
     private readonly List<(int Position, object Value)> _deferred = [];
 
     [return: NotNullIfNotNull(nameof(text))]
-    public static implicit operator Markup?(string? text) => text is null ? null : FromText(text);
+    public static implicit operator Markup?(string? text) =>
+        text is null ? null : FromHtml(HtmlEncoder.Default.Encode(text));
 
     [return: NotNullIfNotNull(nameof(text))]
-    public static implicit operator Markup?(Message? text) => text is null ? null : FromText(text);
+    public static implicit operator Markup?(Message? text) => text is null ? null : Defer(text);
 
     /// <summary>Wraps trusted HTML without escaping it.</summary>
     public static Markup FromHtml(string html)
@@ -28,10 +29,6 @@ internal sealed class Markup
     }
 
     public static Markup FromTemplate(Template template) => Defer(template);
-
-    public static Markup FromText(string text) => FromHtml(HtmlEncoder.Default.Encode(text));
-
-    public static Markup FromText(Message text) => Defer(text);
 
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {

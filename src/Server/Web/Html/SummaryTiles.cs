@@ -28,13 +28,13 @@ internal static class SummaryTiles
         var broken = DiskFacts.CountOutOfService(analysis.Storage);
         var silent = DiskFacts.Sum(analysis.Storage, analysis.Storage.CountExpired);
         var reads = analysis.Snapshot.LinearizableReadUp;
-        var quorum = HtmlText.OrUnknown(reads, ok => Markup.FromText(ok ? Message.ForState("ok") : UiMessages.Failing));
+        var quorum = HtmlText.OrUnknown(reads, ok => ok ? Message.ForState("ok") : UiMessages.Failing);
         return Markup.Join([
             Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Writes),
             analysis.Clients.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
             Requests(analysis.Clients.Requests),
             Leader(analysis.Raft.DescribeLeader()),
-            Tile(UiMessages.MembersUp, Markup.FromText(UiMessages.PartOf(up, members)), null, up < members),
+            Tile(UiMessages.MembersUp, UiMessages.PartOf(up, members), null, up < members),
             Margin(analysis),
             Tile(UiMessages.QuorumReads, quorum, null, reads == false),
             Tile(
@@ -72,13 +72,13 @@ internal static class SummaryTiles
     {
         if (leader is null)
         {
-            return Tile(UiMessages.Leader, Markup.FromText(UiMessages.NoneKnown), null, highlight: true);
+            return Tile(UiMessages.Leader, UiMessages.NoneKnown, null, highlight: true);
         }
         var where = UiMessages.NodeAndTerm(leader.NodeId, leader.Term);
         var silent = leader.Answers == false;
         return Tile(
             UiMessages.Leader,
-            leader.Member is { } member ? HtmlText.Address(member) : Markup.FromText(UiMessages.NodeId(leader.NodeId)),
+            leader.Member is { } member ? HtmlText.Address(member) : UiMessages.NodeId(leader.NodeId),
             silent ? UiMessages.DoesNotAnswer(where) : where,
             silent
         );
@@ -111,7 +111,7 @@ internal static class SummaryTiles
             );
         return Tile(
             UiMessages.SwitchesOn,
-            Markup.FromText(UiMessages.PartOf(states.Count(state => state == SwitchState.Enabled), states.Count)),
+            UiMessages.PartOf(states.Count(state => state == SwitchState.Enabled), states.Count),
             rest.DefaultIfEmpty(Message.Verbatim("")).Aggregate(Messages.List),
             states.Contains(SwitchState.Ineffective)
         );

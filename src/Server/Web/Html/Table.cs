@@ -30,5 +30,5 @@ internal static class Table
     public static Markup? Class(ReportColumn column) => Tag.Class(column.IsNumeric ? "num" : "");
 
     public static Markup Render(ReportCell cell) =>
-        cell.Html ?? (cell.Text == ReportCell.Unknown ? HtmlText.Unknown : Markup.FromText(cell.Text));
+        cell.Html ?? (cell.Text == ReportCell.Unknown ? HtmlText.Unknown : cell.Text);
 }

@@ -43,10 +43,7 @@ internal static class TaskTables
 
     private static Markup? Scheduler(ClusterSnapshot snapshot)
     {
-        var state = HtmlText.Highlight(
-            snapshot.Scheduler.LeaderAnswers is false,
-            Markup.FromText(snapshot.Scheduler.Describe())
-        );
+        var state = HtmlText.Highlight(snapshot.Scheduler.LeaderAnswers is false, snapshot.Scheduler.Describe());
         return snapshot.Settings.SchedulerInterval == TimeSpan.Zero
             ? null
             : Tag.Create("p", [("data-key", "scheduler")], "Scheduler: ", state, ".");

@@ -26,7 +26,7 @@ internal abstract partial class Template : RazorSlice
 
     protected void Write(Markup? part) => base.WriteLiteral(part?.Render(_language));
 
-    protected void Write(Message? text) => Write(text is null ? null : Markup.FromText(text));
+    protected void Write(Message? text) => Write((Markup?)text);
 
     [GeneratedRegex(@"\r?\n| {2,}")]
     private static partial Regex Indentation();

@@ -23,7 +23,7 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
     public static ReportCell From(string? text) => string.IsNullOrEmpty(text) ? Unknown : text;
 
     public static ReportCell From(Message text, bool isOdd = false) =>
-        new($"{text}") { Html = HtmlText.Highlight(isOdd, Markup.FromText(text)) };
+        new($"{text}") { Html = HtmlText.Highlight(isOdd, text) };
 
     public static ReportCell State(string? name, bool isOdd = false) =>
         string.IsNullOrEmpty(name) ? Unknown : From(Message.ForState(name), isOdd);
@@ -38,10 +38,7 @@ internal readonly record struct ReportCell(string Text, TextStyle Style = TextSt
     public static ReportCell Count<T>(T? number)
         where T : struct, IFormattable =>
         number is { } known
-            ? new ReportCell(known.ToString(null, CultureInfo.InvariantCulture))
-            {
-                Html = Markup.FromText(HtmlText.Count(known)),
-            }
+            ? new ReportCell(known.ToString(null, CultureInfo.InvariantCulture)) { Html = HtmlText.Count(known) }
             : Unknown;
 
     public static ReportCell Bytes(long? bytes) => bytes is { } known ? ByteSizeText.Format(known) : Unknown;

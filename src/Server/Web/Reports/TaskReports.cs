@@ -14,7 +14,7 @@ internal static class TaskReports
     /// task.</summary>
     public static ReportTable Switches(ClusterSnapshot snapshot, IEnumerable<SwitchRecord> switches) =>
         new TableBuilder<SwitchRecord>(switches)
-            .Add(UiMessages.Switch, entry => new(entry.Key) { Html = Code(entry.Key) })
+            .Add(UiMessages.Switch, entry => new(entry.Key) { Html = Tag.Plain("code", entry.Key) })
             .Add(UiMessages.State, entry => ReportCell.State(LabelNames.ToLabel(GetState(entry)), IsOdd(entry)))
             .Add(UiMessages.Value, Value)
             .Add(UiMessages.Expected, Expected)
@@ -44,7 +44,10 @@ internal static class TaskReports
         {
             null => ReportCell.Unknown,
             { Raw: null } => Quiet("unset", "none"),
-            { Raw: { } raw } => new ReportCell(Quoted.From(raw)) { Html = Code(Quoted.From(raw, int.MaxValue)) },
+            { Raw: { } raw } => new ReportCell(Quoted.From(raw))
+            {
+                Html = Tag.Plain("code", Quoted.From(raw, int.MaxValue)),
+            },
         };
 
     private static ReportCell Expected(SwitchRecord entry) =>
@@ -63,7 +66,10 @@ internal static class TaskReports
     private static ReportCell OfflineHosts(ClusterSnapshot snapshot, IEnumerable<ServiceCount> idcs)
     {
         var hosts = idcs.SelectMany(snapshot.Services.GetOfflineHosts).ToList();
-        return ReportCell.From(string.Join(", ", hosts)) with { Html = Markup.Join(hosts.Select(Code), ", ") };
+        return ReportCell.From(string.Join(", ", hosts)) with
+        {
+            Html = Markup.Join(hosts.Select(text => Tag.Plain("code", text)), ", "),
+        };
     }
 
     private static ReportCell ProcessStates(HostAnalysis analysis, string service)
@@ -79,8 +85,6 @@ internal static class TaskReports
 
     private static ReportCell Quiet(string text, string stateOnPage) =>
         new(text) { Html = HtmlText.Quiet(Message.ForState(stateOnPage)) };
-
-    private static Markup Code(string text) => Tag.Plain("code", text);
 
     /// <returns>The counts per IDC; null if all are zero.</returns>
     private static ReportCell? CountByIdc(IEnumerable<ServiceCount> idcs, Func<ServiceCount, long> count)
