@@ -5,6 +5,9 @@ namespace Clustermgr.Formatting;
 /// <param name="English">The English text, as a composite format string.</param>
 public sealed record Message(string Key, string English, object?[] Arguments)
 {
+    /// <summary>The shorter message that this one only elaborates; null if there is none.</summary>
+    internal Message? Gist { get; init; }
+
     /// <summary>Text that is the same in every language, such as a name or a server's response.</summary>
     public static Message Verbatim(string text) => new("", "{0}", [text]);
 
@@ -35,6 +38,12 @@ public sealed record Message(string Key, string English, object?[] Arguments)
             English = $"{{{Arguments.Length}}}",
             Arguments = [.. Arguments, text],
         };
+
+    /// <summary>Whether both messages state the same fact about the same subject, however they are worded.</summary>
+    internal bool SaysSameAs(Message other) => (Gist ?? this).Flatten().SequenceEqual((other.Gist ?? other).Flatten());
+
+    private IEnumerable<object?> Flatten() =>
+        Arguments.SelectMany(argument => argument is Message inner ? inner.Flatten() : [argument]).Prepend(Key);
 
     public override string ToString() =>
         this is { English: "{0}", Arguments: [string text, ..] }

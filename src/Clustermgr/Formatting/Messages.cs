@@ -49,10 +49,17 @@ public static class Messages
     // Why clients cannot write
     public static Message NoQuorum => Of($"no leader reaches a quorum");
 
-    public static Message HungMemberBlocks(string members) => Of($"{members} is hung, and blocks heartbeats");
+    public static Message HungMemberBlocks(string members) =>
+        Of($"{members} is hung, and blocks heartbeats") with
+        {
+            Gist = Hangs(members),
+        };
 
     public static Message UnreachableMemberBlocks(string members) =>
-        Of($"host {members} is unreachable, and blocks heartbeats");
+        Of($"host {members} is unreachable, and blocks heartbeats") with
+        {
+            Gist = MemberHostUnreachable(members),
+        };
 
     public static Message RemovedProcessRuns(string members) =>
         Of($"{members} was removed, and its process still runs");
@@ -115,7 +122,11 @@ public static class Messages
 
     public static Message IsNotResponding(string name) => Of($"{name} is not responding");
 
-    public static Message IsStuck(string name) => Of($"{name} is not responding, but still votes");
+    public static Message IsStuck(string name) =>
+        Of($"{name} is not responding, but still votes") with
+        {
+            Gist = IsNotResponding(name),
+        };
 
     public static Message ExpiredUnverified(string name) => Of($"{name} expired (unverified)");
 

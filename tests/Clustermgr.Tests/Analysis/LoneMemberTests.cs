@@ -25,6 +25,6 @@ public sealed class LoneMemberTests
         );
 
         var incident = Assert.Single(analysis.Incidents);
-        Assert.Equal(expected, $"{incident.What}. {string.Join(' ', incident.Remediation)}");
+        Assert.Equal(expected, $"{incident.Fault}. {string.Join(' ', incident.Remediation)}");
     }
 }

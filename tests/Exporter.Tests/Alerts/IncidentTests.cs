@@ -143,7 +143,7 @@ public sealed class IncidentTests
                 blamed.UnionWith(
                     analysis
                         .Incidents.Take(at.TotalSeconds > fromSecond ? 1 : 0)
-                        .Select(first => first.Subjects.FirstOrDefault(first.What))
+                        .Select(first => first.Subjects.FirstOrDefault($"{first.Fault}"))
                 )
         );
 
@@ -162,7 +162,7 @@ public sealed class IncidentTests
                 StepSeconds = 5,
                 PollSeconds = 5,
             },
-            watch: (_, analysis) => titles.Add(analysis.Incidents.FirstOrDefault()?.What)
+            watch: (_, analysis) => titles.Add(analysis.Incidents.FirstOrDefault()?.Fault?.ToString())
         );
 
         Assert.Equal(["10.0.0.1:9998 is not responding, but still votes"], titles[(90 / 5)..(125 / 5)].Distinct());
@@ -181,7 +181,7 @@ public sealed class IncidentTests
             {
                 StepSeconds = 5,
             },
-            watch: (_, analysis) => titles.AddRange(analysis.Incidents.Select(incident => incident.What))
+            watch: (_, analysis) => titles.AddRange(analysis.Incidents.Select(incident => $"{incident.Fault}"))
         );
 
         Assert.Equal([expected], titles.Distinct());
@@ -206,7 +206,7 @@ public sealed class IncidentTests
                 StepSeconds = 5,
                 Script = incident.Script + (run => run.At("0:31", () => run.DelayStat(TimeSpan.FromMilliseconds(50)))),
             },
-            watch: (_, analysis) => titles.AddRange(analysis.Incidents.Select(incident => incident.What))
+            watch: (_, analysis) => titles.AddRange(analysis.Incidents.Select(incident => $"{incident.Fault}"))
         );
 
         Assert.Equal(["disk 5 is broken: /data/disk1 on 10.1.0.2:8889"], titles.Distinct());

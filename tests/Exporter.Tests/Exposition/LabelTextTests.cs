@@ -83,7 +83,7 @@ public sealed class LabelTextTests
 
         Assert.Equal(
             string.Join(' ', Enumerable.Repeat(sentence, 3)),
-            Incident.Join(Enumerable.Repeat(Clustermgr.Formatting.Message.Verbatim(sentence), 5), 1024)
+            Incident.Join([.. Enumerable.Repeat(sentence, 5)], 1024)
         );
     }
 }

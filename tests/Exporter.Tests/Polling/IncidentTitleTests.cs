@@ -22,7 +22,7 @@ public sealed class IncidentTitleTests : SimulatedPolling
 
         Play(fault, seconds: 20);
 
-        Assert.EndsWith($" {state}", Analysis.Incidents[0].What.Split(',')[0], StringComparison.Ordinal);
+        Assert.EndsWith($" {state}", $"{Analysis.Incidents[0].Fault}".Split(',')[0], StringComparison.Ordinal);
     }
 
     [Fact]

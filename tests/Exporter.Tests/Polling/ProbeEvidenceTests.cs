@@ -82,7 +82,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         Play("process 1 starting", seconds: 300);
 
         var incident = Assert.Single(Analysis.Incidents);
-        Assert.Equal("blobnode 10.1.0.1:8889 is starting or crash-looping", incident.What);
+        Assert.Equal("blobnode 10.1.0.1:8889 is starting or crash-looping", $"{incident.Fault}");
         Assert.StartsWith("Check the log of 10.1.0.1:8889", $"{incident.Remediation[0]}", StringComparison.Ordinal);
         Assert.True(Analysis.Diagnosis.Holds(ConditionKind.BlobnodeDown));
     }

@@ -199,7 +199,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
         );
 
         var incident = Analysis.Incidents[0];
-        Assert.EndsWith("and 101 more", incident.What, StringComparison.Ordinal);
+        Assert.EndsWith("and 101 more", $"{incident.Fault}", StringComparison.Ordinal);
         Assert.Equal(102, incident.Remediation[0].Targets.Length);
         Assert.Contains("10.1.1.2:8889", incident.Remediation[0].Targets);
     }

@@ -79,17 +79,21 @@ internal static class ClientConditions
                 !inconclusive.IsEmpty,
                 isKnown: !snapshot.Canaries.Any(canary => canary.Tries.IsEmpty),
                 () =>
-                    inconclusive.Select(canary =>
-                        $"The canary at {canary.Access} is inconclusive: {canary.InconclusiveReason}."
-                    )
+                    [
+                        .. inconclusive.Select(canary =>
+                            $"The canary at {canary.Access} is inconclusive: {canary.InconclusiveReason}."
+                        ),
+                    ]
             ),
             ConditionKind.CanaryPathRefused.Decide(
                 !refused.IsEmpty,
                 () =>
-                    refused.Select(canary =>
-                        $"{canary.Access} rejects a path that the canary needs: allow /alloc, /putat and /access/status on "
-                        + "any proxy in between, in addition to /put, /get and /delete."
-                    )
+                    [
+                        .. refused.Select(canary =>
+                            $"{canary.Access} rejects a path that the canary needs: allow /alloc, /putat and /access/status on "
+                            + "any proxy in between, in addition to /put, /get and /delete."
+                        ),
+                    ]
             ),
             ConditionKind.CodeModeNotLoaded.Decide(
                 substituted.Count > 0,
@@ -127,7 +131,7 @@ internal static class ClientConditions
                     isKnown: snapshot.CanaryTries.All(tries => get(tries).IsFailing is not null)
                         && answer is not { Failing.IsEmpty: false }
                         && !analysis.Requests.IsStarting,
-                    () => DescribeFailing(answer!, requests)
+                    () => [.. DescribeFailing(answer!, requests)]
                 );
 
         // Without traffic it is unknown whether requests would work, unless nothing could ever count them.
@@ -195,7 +199,7 @@ internal static class ClientConditions
             () =>
                 [
                     .. DescribeFailing(writes!, "Writes"),
-                    .. writes!.Conclusion is { } cause ? [$"Cause: {cause}."] : Array.Empty<string>(),
+                    .. writes!.Conclusion is { } cause ? [new($"Cause: {cause}.", cause)] : Array.Empty<Sentence>(),
                     .. HostConditions.Describe(analysis.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)),
                 ]
         );

@@ -1,5 +1,3 @@
-using Clustermgr.Formatting;
-
 namespace Clustermgr.Analysis.Conditions;
 
 /// <summary>A possible problem of a cluster. The alert of the same name defines its delay and severity.</summary>
@@ -7,7 +5,7 @@ public sealed record Condition(ConditionKind Kind, Subject Subject, ConditionSta
 {
     /// <summary>Describes the problem, most important sentence first; empty unless the condition is true. The sentences
     /// become label values, so they must not contain numbers that change with every poll.</summary>
-    public ImmutableArray<Message> Sentences { get; init; } = [];
+    public ImmutableArray<Sentence> Sentences { get; init; } = [];
 
     public string Text => string.Join(' ', Sentences);
 

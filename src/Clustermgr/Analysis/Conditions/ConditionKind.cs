@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Clustermgr.Client;
-using Clustermgr.Formatting;
 using Role = Clustermgr.Analysis.Conditions.ConditionRole;
 using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
 
@@ -165,10 +164,10 @@ public sealed class ConditionKind
 
     public static ConditionKind? Find(string name) => ByName.GetValueOrDefault(name);
 
-    internal Condition Yes(params IEnumerable<string> sentences) =>
-        new(this, Subject.Cluster, ConditionState.Yes) { Sentences = [.. sentences.Select(Message.Verbatim)] };
+    internal Condition Yes(params IEnumerable<Sentence> sentences) =>
+        new(this, Subject.Cluster, ConditionState.Yes) { Sentences = [.. sentences] };
 
-    internal Condition Decide(bool? holds, Func<IEnumerable<string>>? describe = null) =>
+    internal Condition Decide(bool? holds, Func<IEnumerable<Sentence>>? describe = null) =>
         holds switch
         {
             true => Yes(describe?.Invoke() ?? []),
@@ -177,7 +176,7 @@ public sealed class ConditionKind
         };
 
     /// <summary>True if a problem was found; otherwise false if the data is complete, and unknown if not.</summary>
-    internal Condition Decide(bool isFound, bool isKnown, Func<IEnumerable<string>>? describe = null) =>
+    internal Condition Decide(bool isFound, bool isKnown, Func<IEnumerable<Sentence>>? describe = null) =>
         isFound || isKnown ? Decide(isFound, describe) : Unknown;
 
     /// <summary>Returns one true condition per finding. Without findings, returns a single cluster-wide condition that

@@ -80,22 +80,22 @@ internal static class DiskConditions
             )
         );
 
-        IEnumerable<string> DescribeBlobnodes(string idc) =>
+        IEnumerable<Sentence> DescribeBlobnodes(string idc) =>
             analysis
                 .Services.Hosts.LostDisks.Where(lost => lost.Host.Idc == idc)
                 .Take(Finding.MaxNames)
-                .Select(lost => $"{lost.Host.Url} runs without disk {lost.Disk.Id} ({lost.Disk.Path}).")
+                .Select(lost => new Sentence($"{lost.Host.Url} runs without disk {lost.Disk.Id} ({lost.Disk.Path})."))
                 .Concat(
                     HostConditions.Describe(
                         analysis.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode).Where(host => host.Idc == idc)
                     )
                 );
 
-        IEnumerable<string> DescribeShardnodes(string idc) =>
+        IEnumerable<Sentence> DescribeShardnodes(string idc) =>
             (analysis.Snapshot.Services.Services.GetValueOrDefault("shardnode")?.Offline ?? [])
                 .Where(host => host.Idc == idc)
                 .Take(Finding.MaxNames)
-                .Select(host => $"{host.Host} has an expired heartbeat.");
+                .Select(host => new Sentence($"{host.Host} has an expired heartbeat."));
     }
 
     private static IEnumerable<Condition> FindDisksNotReplaced(DiskRecords disks) =>

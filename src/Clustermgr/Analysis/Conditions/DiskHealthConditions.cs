@@ -49,7 +49,7 @@ internal static class DiskHealthConditions
                 isMeasured,
                 () =>
                     [
-                        .. Describe(hung, "is hung"),
+                        .. Describe(hung, "is hung", Messages.DiskHung),
                         .. Describe(wasHung.Select(record => record.Disk), "was hung, and is marked broken"),
                     ]
             ),
@@ -68,7 +68,7 @@ internal static class DiskHealthConditions
                 health
                     .Get(DiskHealth.Corrupt)
                     .Take(Thresholds.MaxDiskRows)
-                    .Select(disk => About(disk, DescribeDamage(health.GetDamage(disk)!)))
+                    .Select(disk => About(disk, health.GetDamage(disk)!))
             ),
             .. ConditionKind.DiskSlow.DecideEach(
                 isKnown: true,
@@ -78,7 +78,7 @@ internal static class DiskHealthConditions
                     .GroupBy(disk => disk.Host)
                     .SelectMany(disks =>
                         health.AreWholeHost(disks)
-                            ? [new(new(Host: disks.Key, Idc: disks.First().Idc), $"All disks of {disks.Key} are slow.")]
+                            ? [AboutSlowHost(disks.First())]
                             : disks.Select(disk => About(disk, "is much slower than its peers"))
                     )
             ),
@@ -93,16 +93,40 @@ internal static class DiskHealthConditions
         );
 
     /// <summary>Rounds a large number down, because it grows with every sample and becomes a label value.</summary>
-    private static string DescribeDamage(DiskDamage damage) =>
+    private static Finding About(DiskReading disk, DiskDamage damage) =>
         DiskHealthRules.IsWidespread(damage)
-            ? $"has at least {RoundDown(damage.BadShards)} bad shards"
-            : $"has {Pluralizer.Count(damage.BadShards, "bad shard")}";
+            ? About(disk, $"has at least {RoundDown(damage.BadShards)} bad shards")
+            : About(
+                disk,
+                $"has {CountShards(damage)}",
+                (id, place) => Messages.DiskHas(id, CountShards(damage), place)
+            );
 
-    private static Finding About(DiskReading disk, string predicate) =>
-        new(new(Host: disk.Host, Idc: disk.Idc, Disk: $"{disk.Id}"), Describe([disk], predicate));
+    public static Message CountShards(DiskDamage damage) =>
+        Message.ForCount(damage.BadShards, "shard", Pluralizer.Count(damage.BadShards, "bad shard"));
 
-    private static IEnumerable<string> Describe(IEnumerable<DiskReading> disks, string predicate) =>
-        disks.Take(Finding.MaxNames).Select(disk => $"Disk {disk.Id} {predicate}: {disk.Path} on {disk.Host}.");
+    private static Finding About(DiskReading disk, string predicate, Func<ulong, Message, Message>? fact = null) =>
+        new(new(Host: disk.Host, Idc: disk.Idc, Disk: $"{disk.Id}"), Describe([disk], predicate, fact));
+
+    private static Finding AboutSlowHost(DiskReading disk) =>
+        new(
+            new(Host: disk.Host, Idc: disk.Idc),
+            new Sentence(
+                $"All disks of {disk.Host} are slow.",
+                Messages.AllDisksAre(disk.HostName, Message.ForState(LabelNames.ToLabel(DiskHealth.Slow)))
+            )
+        );
+
+    private static IEnumerable<Sentence> Describe(
+        IEnumerable<DiskReading> disks,
+        string predicate,
+        Func<ulong, Message, Message>? fact = null
+    ) =>
+        from disk in disks.Take(Finding.MaxNames)
+        select new Sentence(
+            $"Disk {disk.Id} {predicate}: {disk.Path} on {disk.Host}.",
+            fact?.Invoke(disk.Id, Messages.PathOnHost(disk.Path, disk.HostName))
+        );
 
     private static bool IsBriefHang(DiskAnalysis analysis, DiskRecord disk) =>
         analysis.Memory.HungDisks.TryGetValue(disk.Disk.Id, out var hang)

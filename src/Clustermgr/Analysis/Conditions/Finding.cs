@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Conditions;
 
-internal sealed record Finding(Subject Subject, params IEnumerable<string> Sentences)
+internal sealed record Finding(Subject Subject, params IEnumerable<Sentence> Sentences)
 {
     public const int MaxNames = 5;
 }

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Hosts;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 
@@ -15,8 +16,37 @@ internal static class HostConditions
             FindBlocked(analysis),
         ];
 
-    public static IEnumerable<string> Describe(IEnumerable<HostState> hosts) =>
-        hosts.Take(Finding.MaxNames).Select(host => $"{host.Url} {DescribeState(host.Liveness)}.");
+    public static IEnumerable<Sentence> Describe(IEnumerable<HostState> hosts) =>
+        hosts
+            .Take(Finding.MaxNames)
+            .Select(host => new Sentence(
+                $"{host.Url} {DescribeState(host.Liveness)}.",
+                // The sentences about the other states say more than a title does.
+                host.Liveness
+                    is Liveness.Down
+                        or Liveness.Hung
+                        or Liveness.HostDown
+                        or Liveness.NotAccepting
+                    ? Summarize(host)
+                    : null
+            ));
+
+    /// <summary>The state of a process, as a title names it.</summary>
+    public static Message Summarize(HostState host)
+    {
+        var name = $"{host.Service} {host.Name}";
+        return host.Liveness switch
+        {
+            Liveness.Down => Messages.IsDown(name),
+            Liveness.Hung => Messages.Hangs(name),
+            Liveness.HostDown => Messages.IsUnreachable(name),
+            Liveness.NotAccepting => Messages.AcceptsNoConnections(name),
+            Liveness.Starting => Messages.IsStarting(name),
+            Liveness.Disconnected => Messages.SendsNoHeartbeat(name),
+            Liveness.Slow => Messages.IsSlow(name),
+            _ => Messages.ExpiredUnverified(name),
+        };
+    }
 
     private static string DescribeState(Liveness liveness) =>
         liveness switch

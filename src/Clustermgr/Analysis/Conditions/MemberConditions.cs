@@ -122,7 +122,7 @@ internal static class MemberConditions
         IEnumerable<Condition> FindMembers(
             ConditionKind kind,
             Func<MemberRecord, bool?> holds,
-            Func<MemberRecord, string[]> describe
+            Func<MemberRecord, Sentence[]> describe
         ) =>
             kind.DecideEach(
                 isKnown: !snapshot.AreAllMembersDown && snapshot.Members.All(member => holds(member) is not null),

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 
@@ -97,7 +98,7 @@ internal static class QuorumConditions
                 && (analysis.Snapshot.LinearizableReadUp is not true || analysis.FindUnlistedLeader() is null),
         };
 
-    private static IEnumerable<string> DescribeNoLeader(ClientAnalysis analysis)
+    private static IEnumerable<Sentence> DescribeNoLeader(ClientAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
         var works =
@@ -112,7 +113,7 @@ internal static class QuorumConditions
             .. snapshot.Members.Select(member =>
                 member switch
                 {
-                    { Up: false } => $"{member.Name} is not responding.",
+                    { Up: false } => Sentence.From(Messages.IsNotResponding(member.Name)),
                     { Reading.Raft.Leader: > 0 } => $"{member.Name} reports a leader that is not responding.",
                     _ => $"{member.Name} knows no leader.",
                 }
@@ -260,7 +261,7 @@ internal static class QuorumConditions
             : ["Reads work while the blobnodes keep running; writes stop within six minutes of the loss."];
 
     /// <param name="peers">The leader's peer list, used to name voters that this exporter does not poll.</param>
-    private static IEnumerable<string> DescribeMissing(MemberAnalysis analysis, ImmutableArray<PeerView> peers)
+    private static IEnumerable<Sentence> DescribeMissing(MemberAnalysis analysis, ImmutableArray<PeerView> peers)
     {
         var down = analysis.Members.RemoveAll(member =>
             member.Record.Up
@@ -268,8 +269,11 @@ internal static class QuorumConditions
         );
         return
         [
-            .. analysis.Members.Where(member => member.IsHung).Select(member => $"{member.Name} is hung."),
-            .. down.Where(member => !member.IsHung).Select(member => $"{member.Name} is not responding."),
+            .. analysis
+                .Members.Where(member => member.IsHung)
+                .Select(member => Sentence.From(Messages.Hangs(member.Name))),
+            .. down.Where(member => !member.IsHung)
+                .Select(member => Sentence.From(Messages.IsNotResponding(member.Name))),
             // Name unpolled peers only if all down members have a known id: otherwise they may be the same nodes.
             .. peers
                 .Where(peer =>

@@ -142,7 +142,7 @@ internal static class TaskConditions
             && (ProgressFacts.GetJobs(analysis, task) is not { Total: > 0, Done: 0 });
         return kind.Decide(stalled.Count > 0, isKnown, () => stalled.SelectMany(Describe));
 
-        IEnumerable<string> Describe(DiskRecord record) =>
+        IEnumerable<Sentence> Describe(DiskRecord record) =>
             [
                 $"Disk {record.Disk.Id} ({record.Disk.Path} on {record.Disk.Host}) is {record.State.Name} and has "
                     + $"{progress[record.Disk.Id].Left} units left.",
@@ -158,7 +158,7 @@ internal static class TaskConditions
         ClusterSnapshot snapshot,
         ConditionKind kind,
         Func<SwitchRecord, bool> holds,
-        Func<SwitchRecord, string, string[]> text
+        Func<SwitchRecord, string, Sentence[]> text
     )
     {
         var read = TaskSwitches.GetPresent(snapshot).Where(entry => entry.Reading is not null).ToList();

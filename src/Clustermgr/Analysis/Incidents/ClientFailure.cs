@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Incidents;
 
@@ -17,7 +16,7 @@ internal sealed record ClientFailure(PageTrigger Trigger, bool IsMeasured, param
 
     public Incident? Cause { get; private init; }
 
-    public ImmutableArray<Message> Sentences { get; private init; } = [];
+    public ImmutableArray<Sentence> Sentences { get; private init; } = [];
 
     public static List<ClientFailure> Find(ConditionAnalysis analysis, ImmutableArray<Incident> incidents) =>
         [
@@ -96,7 +95,7 @@ internal sealed record ClientFailure(PageTrigger Trigger, bool IsMeasured, param
         {
             Cause = cause,
             Sentences = cause?.Fault is null
-                ? [IncidentFinder.DescribeImpact(clients.Writes, clients.Reads).ImpactText, .. details]
+                ? [$"{IncidentFinder.DescribeImpact(clients.Writes, clients.Reads).ImpactText}", .. details]
                 : details,
         };
     }

@@ -35,12 +35,8 @@ internal static class DiskCauses
 
         Message Describe(ulong id, Message place)
         {
-            var shards = analysis.Storage.Health.GetDamage(disks[false].First(disk => disk.Id == id))!.BadShards;
-            return Messages.DiskHas(
-                id,
-                Message.ForCount(shards, "shard", Pluralizer.Count(shards, "bad shard")),
-                place
-            );
+            var damage = analysis.Storage.Health.GetDamage(disks[false].First(disk => disk.Id == id))!;
+            return Messages.DiskHas(id, DiskHealthConditions.CountShards(damage), place);
         }
     }
 
@@ -138,7 +134,7 @@ internal static class DiskCauses
             ? new(RemediationAction.EnableSwitch, record.Task)
             : RemediationStep.Wait(record.IsDropping ? Messages.WaitForDrop : Messages.WaitForRepair);
         var replace = Step(RemediationAction.FollowRepair, disk);
-        return Locate(disk.Path, GetName(disk.Host), place => AndOthers(describe(disk.Id, place), count)) with
+        return Locate(disk.Path, disk.HostName, place => AndOthers(describe(disk.Id, place), count)) with
         {
             Remediation = record.IsRepaired ? [replace with { IsAfterRepair = true }] : [next, replace],
             IsOver = record.IsRepaired && count == 1,
@@ -163,10 +159,10 @@ internal static class DiskCauses
         Fault OfHosts(List<DiskReading> whole) =>
             new(
                 AndOthers(
-                    Messages.AllDisksAre(GetName(whole[0].Host), Message.ForState(LabelNames.ToLabel(health))),
+                    Messages.AllDisksAre(whole[0].HostName, Message.ForState(LabelNames.ToLabel(health))),
                     whole.Count
                 ),
-                new RemediationStep(RemediationAction.CheckController, [.. whole.Select(disk => GetName(disk.Host))])
+                new RemediationStep(RemediationAction.CheckController, [.. whole.Select(disk => disk.HostName)])
             )
             {
                 Caveat = analysis.Storage.Health.DescribeGap(whole[0]),
@@ -188,15 +184,11 @@ internal static class DiskCauses
             yield break;
         }
         var (named, byId) = (disks.Take(Finding.MaxNames).ToList(), disks.ToLookup(disk => $"{disk.Id}"));
-        yield return Locate(
-            first.Path,
-            GetName(first.Host),
-            place => AndOthers(describe(first.Id, place), disks.Count)
-        ) with
+        yield return Locate(first.Path, first.HostName, place => AndOthers(describe(first.Id, place), disks.Count)) with
         {
             Remediation =
             [
-                new(RemediationAction.CheckDevice, [.. named.Select(disk => $"{GetName(disk.Host)}:{disk.Path}")]),
+                new(RemediationAction.CheckDevice, [.. named.Select(disk => $"{disk.HostName}:{disk.Path}")]),
                 .. named.Where(disk => !IsDropping(disk)).SelectMany(remedy),
             ],
             Caveat = analysis.Health.DescribeGap(first),
@@ -215,8 +207,6 @@ internal static class DiskCauses
             : [Step(RemediationAction.CloseDisk, disk), Step(RemediationAction.DropDisk, disk)];
 
     private static RemediationStep Step(RemediationAction action, DiskReading disk) => new(action, $"{disk.Id}");
-
-    private static string GetName(string url) => url.Split("://")[^1];
 
     private static Message AndOthers(Message first, int count) =>
         count == 1 ? first : Messages.AndOthers(first, count - 1);

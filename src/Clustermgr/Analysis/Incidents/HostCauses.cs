@@ -227,18 +227,7 @@ internal static class HostCauses
 
     private static Message Describe(List<HostState> hosts)
     {
-        var name = $"{hosts[0].Service} {hosts[0].Name}";
-        var first = hosts[0].Liveness switch
-        {
-            Liveness.Down => Messages.IsDown(name),
-            Liveness.Hung => Messages.Hangs(name),
-            Liveness.HostDown => Messages.IsUnreachable(name),
-            Liveness.NotAccepting => Messages.AcceptsNoConnections(name),
-            Liveness.Starting => Messages.IsStarting(name),
-            Liveness.Disconnected => Messages.SendsNoHeartbeat(name),
-            Liveness.Slow => Messages.IsSlow(name),
-            _ => Messages.ExpiredUnverified(name),
-        };
-        return hosts.Count == 1 ? first : Messages.AndOthers(first, hosts.Count - 1);
+        var first = HostConditions.Summarize(hosts[0]);
+        return hosts.Count == 1 ? first : Messages.AndOthers(first, hosts.Count - 1) with { Gist = first };
     }
 }

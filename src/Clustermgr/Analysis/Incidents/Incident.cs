@@ -33,14 +33,7 @@ public sealed record Incident(
     public string Title { get; } = $"{Headline}";
 
     /// <summary>The cause without the impact, such as "cm-1 is hung"; null if no root cause was found.</summary>
-    public Message? Fault
-    {
-        get;
-        init => (field, What) = (value, $"{value}");
-    }
-
-    /// <summary><see cref="Fault"/> in English; empty if no root cause was found.</summary>
-    public string What { get; private init; } = "";
+    public Message? Fault { get; init; }
 
     public bool IsRecovery { get; init; }
 
@@ -107,30 +100,27 @@ public sealed record Incident(
 
     /// <summary>Builds an alert description: title, risk, remediation and actions to avoid, followed by as many details
     /// as fit. Details that repeat the title are left out.</summary>
-    public string Describe(IEnumerable<Message> details) => Describe(Message.Verbatim($"{Title}."), details);
+    public string Describe(IEnumerable<Sentence> details) => Describe($"{Title}.", details);
 
     /// <summary>The description without the title.</summary>
-    public string Advise(IEnumerable<Message> details) => Describe(null, details).TrimStart();
+    public string Advise(IEnumerable<Sentence> details) => Describe(null, details).TrimStart();
 
-    private string Describe(Message? title, IEnumerable<Message> details)
+    private string Describe(string? title, IEnumerable<Sentence> details)
     {
-        Message[] never = Never is null ? [] : [Message.Verbatim($"Do not {Never}.")];
-        Message?[] lead =
+        string[] never = Never is null ? [] : [$"Do not {Never}."];
+        string?[] lead =
         [
             title,
-            Also is null ? Risk : Message.Verbatim($"Also, {Also}."),
-            .. Instructions.Where(step => !step.CanWait).Select(step => step.Sentence),
+            Also is null ? Risk?.ToString() : $"Also, {Also}.",
+            .. Instructions.Where(step => !step.CanWait).Select(step => $"{step}"),
         ];
-        var head = Join(lead.OfType<Message>(), MaxDescription - never.Sum(sentence => $" {sentence}".Length));
-        return Join([Message.Verbatim(head), .. never, .. details.Where(IsNew)]);
-
-        bool IsNew(Message detail) =>
-            $"{detail}".TrimEnd('.') is var text
-            && !text.Replace("http://", "", StringComparison.Ordinal).Contains(What, StringComparison.OrdinalIgnoreCase)
-            && !What.Contains(text.Replace("http://", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        var head = Join([.. lead.OfType<string>()], MaxDescription - never.Sum(sentence => $" {sentence}".Length));
+        return Join([head, .. never, .. details.Where(IsNew)]);
     }
 
-    public static string Join(IEnumerable<Message> sentences, int maxBytes = MaxDescription)
+    private bool IsNew(Sentence detail) => detail.Fact is not { } fact || Fault?.SaysSameAs(fact) is not true;
+
+    public static string Join(IEnumerable<Sentence> sentences, int maxBytes = MaxDescription)
     {
         var texts = sentences.Select(sentence => $"{sentence}").ToList();
         var bytes = -1;

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Paging;
 
@@ -21,7 +20,7 @@ internal sealed record PageCandidate(
     public Subject Subject { get; init; } = Subject.Cluster;
 
     /// <summary>The details. If no cause is known, the first sentence is the title.</summary>
-    public ImmutableArray<Message> Sentences { get; init; } = [];
+    public ImmutableArray<Sentence> Sentences { get; init; } = [];
 
     /// <summary>Extends the trigger's delay.</summary>
     public TimeSpan MinDelay { get; init; }
@@ -36,9 +35,5 @@ internal sealed record PageCandidate(
 
     public PageCandidate Waiting(TimeSpan delay) => delay > MinDelay ? this with { MinDelay = delay } : this;
 
-    public PageCandidate Saying(params IEnumerable<string> sentences) =>
-        this with
-        {
-            Sentences = [.. sentences.Select(Message.Verbatim)],
-        };
+    public PageCandidate Saying(params IEnumerable<string> sentences) => this with { Sentences = [.. sentences] };
 }

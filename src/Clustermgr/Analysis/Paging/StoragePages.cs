@@ -98,7 +98,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         select candidate with
         {
             Key = same.Key,
-            Sentences = same.Count() > 1 ? [Message.Verbatim($"{same.Count()} disks of this host are affected.")] : [],
+            Sentences = same.Count() > 1 ? [$"{same.Count()} disks of this host are affected."] : [],
             Incident = IncidentFinder.FindOfDisk(analysis, candidate.Incident, kind, same.First()),
         };
 
