@@ -44,7 +44,8 @@ public sealed class AffectedVolumes
     }
 
     /// <summary>Returns null if a full scan takes fewer requests, or if disks or code modes are unknown.</summary>
-    public static AffectedVolumes? Choose(DiskAnalysis analysis, IReadOnlySet<ulong> leaving)
+    /// <param name="units">The lists that it has read already cost no request.</param>
+    public static AffectedVolumes? Choose(DiskAnalysis analysis, IReadOnlySet<ulong> leaving, UnitReader units)
     {
         var snapshot = analysis.Snapshot;
         if (
@@ -58,9 +59,8 @@ public sealed class AffectedVolumes
 
         var affected = new AffectedVolumes(analysis, normal, leaving);
         var batches = analysis.Statistics?.Volumes?.Total / ClustermgrClient.BatchSize;
-        return affected._hosts.Count + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches
-            ? affected
-            : null;
+        var unread = affected._hosts.Keys.Count(disk => !units.Lists.ContainsKey(disk));
+        return unread + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches ? affected : null;
     }
 
     /// <param name="onBatch">Receives each volume with a unit on a removed or unwritable disk. A volume that was not

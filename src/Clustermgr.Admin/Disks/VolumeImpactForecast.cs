@@ -62,7 +62,7 @@ public sealed class VolumeImpactForecast
         var snapshot = survey.Analysis.Snapshot;
         var hosts = outlook._candidates[outlook._idc].DistinctBy(listed => listed.Disk.Host).Count();
         if (
-            AffectedVolumes.Choose(survey.Analysis.Storage, outlook._targetIds) is { } affected
+            AffectedVolumes.Choose(survey.Analysis.Storage, outlook._targetIds, collector.Units) is { } affected
             && snapshot.CodeModes.All.All(mode => hosts >= mode!.HostsPerIdc + mode.WritesThroughLosses)
         )
         {

@@ -4,8 +4,8 @@ using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Collection;
 
-/// <summary>Reads the unit lists of selected disks, and selected volumes, sequentially and with pauses. The cost does
-/// not depend on the number of volumes in the cluster.</summary>
+/// <summary>Reads the unit lists of selected disks, and selected volumes, one request at a time. It makes no
+/// pauses: somebody waits for the result, and the cost does not depend on the number of volumes.</summary>
 public sealed class UnitReader(ClusterCollector cluster)
 {
     /// <summary>The cached unit lists, by disk ID. Remove an entry to have it read again.</summary>
@@ -26,7 +26,6 @@ public sealed class UnitReader(ClusterCollector cluster)
             {
                 Lists[disk] = list.Units;
             }
-            await cluster.Clock.DelayAsync(ScanShare.GetPause(read.Took, ScanShare.Interactive), ct);
         }
         return disks.All(Lists.ContainsKey);
     }
@@ -51,14 +50,13 @@ public sealed class UnitReader(ClusterCollector cluster)
             var answer = await round.AskAsync(client =>
                 client.ListVolumesAsync(Math.Max(first, 1) - 1, units: true, ct, (int)(last - first + 1))
             );
-            if (answer is not { Value: { } batch, Took: var took })
+            if (answer is not { Value: { } batch })
             {
                 return false;
             }
             var wanted = batch.Volumes.Where(volume => left.Remove(volume.Id));
             var disks = cluster.State.Snapshot.LastHostChunks;
             onBatch(batch with { Volumes = [.. wanted.Select(volume => volume.Locate(disks))] });
-            await cluster.Clock.DelayAsync(ScanShare.GetPause(took, ScanShare.Interactive), ct);
         }
         return true;
     }

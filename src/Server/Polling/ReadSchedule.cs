@@ -214,7 +214,11 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         var mayHaveExpired =
             analysis.Raft.Leader?.Reading?.Blobnodes?.Idcs.Any(idc => analysis.Storage.CountOffline(idc) > idc.Expired)
             is true;
+
+        // The units of an unreachable host count as lost once its heartbeat expires. The wait ends within two minutes.
+        var awaitsExpiry = analysis.Services.Hosts.Get(Liveness.HostDown).Any(host => host.ExpiredSince is null);
         return predatesFault
+            || awaitsExpiry
             || (mayHaveReturned && age >= HeartbeatRecheckInterval / 3)
             || (mayHaveExpired && age >= HeartbeatRecheckInterval);
     }

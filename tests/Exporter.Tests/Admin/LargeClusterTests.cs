@@ -20,6 +20,12 @@ public sealed class LargeClusterTests
     [InlineData("", "10.1.0.1", false)]
     [InlineData("", "10.1.0.1 10.1.1.1", true)]
     [InlineData("host 41 off", "10.1.0.1", true)]
+    [InlineData(
+        "host 41 off; host 42 off; host 43 off; host 44 off; host 45 off; host 46 off; host 47 off; host 48 off; "
+            + "host 49 off; host 50 off",
+        "10.1.0.1",
+        true
+    )]
     [InlineData("disk 81 readonly", "10.1.0.1", true)]
     [InlineData("disk 1 readonly; disk 2 readonly", "10.1.0.1", false)]
     public void SimulatedRemovalHasTheSameImpactWithAndWithoutAVolumeScan(string commands, string hosts, bool isHarmful)

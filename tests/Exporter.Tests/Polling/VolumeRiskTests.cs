@@ -60,6 +60,21 @@ public sealed class VolumeRiskTests : SimulatedPolling
         Assert.DoesNotContain(Analysis.Incidents, incident => incident.Impact == Impact.DataAtRisk);
     }
 
+    /// <param name="listedFor">The seconds for which clustermgr still lists the hosts as live.</param>
+    [Theory]
+    [InlineData(35)]
+    [InlineData(60)]
+    public void UnreachableHostsAreARiskAsSoonAsTheirHeartbeatsExpire(int listedFor)
+    {
+        Start(new() { BlobnodesPerIdc = 12 });
+        Play("process 1 blocked; process 13 blocked", listedFor);
+
+        Play("host 1 off; host 13 off", seconds: 6);
+
+        Assert.Equal(2, Analysis.Services.Hosts.Get(Liveness.HostDown).Count());
+        Assert.Equal(4, Risk.Worst?.Left);
+    }
+
     [Fact]
     public void ReadOnlyDisksDegradeNoVolumeInTheScanOrTheSeries()
     {

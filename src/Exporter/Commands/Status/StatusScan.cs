@@ -43,7 +43,11 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         var before = collector.State.Analysis;
         var (impact, leaving) = CreateImpact(before);
         var lacking = removal.IsEmpty ? [] : impact.FindShortIdcs();
-        if (!ScansAll && lacking.Count == 0 && AffectedVolumes.Choose(before.Storage, leaving) is { } affected)
+        if (
+            !ScansAll
+            && lacking.Count == 0
+            && AffectedVolumes.Choose(before.Storage, leaving, collector.Units) is { } affected
+        )
         {
             if (!await affected.ReadAsync(collector, impact.Add, ct))
             {
