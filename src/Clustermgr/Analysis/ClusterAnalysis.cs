@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
@@ -6,6 +7,7 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 
 namespace Clustermgr.Analysis;
@@ -13,6 +15,7 @@ namespace Clustermgr.Analysis;
 /// <summary>The complete analysis of a cluster, whose last stages find incidents and pages. The analysis is a pure
 /// function
 /// of the snapshot and the memory; docs/architecture.md describes the stages.</summary>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed class ClusterAnalysis
 {
     // Every response creates an analysis, and most are replaced unread. Each stage runs once, when it is first needed.

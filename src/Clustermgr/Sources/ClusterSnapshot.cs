@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Canary;
 using Clustermgr.Sources.Disks;
@@ -13,6 +15,7 @@ namespace Clustermgr.Sources;
 
 /// <summary>The raw responses from one cluster's servers, with their times and without conclusions. The update methods
 /// under Sources derive the next snapshot from a response.</summary>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed record ClusterSnapshot
 {
     public required string Cluster { get; init; }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
@@ -9,6 +10,7 @@ namespace ClustermgrExporter.Polling;
 
 /// <summary>An immutable view of one cluster's analysis and alerts, so that readers never see a partial update. Metrics
 /// are rendered per scrape, because most analyses are replaced before any scrape reads them.</summary>
+[JsonConverter(typeof(NeverSerialized))]
 internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Fault = null)
 {
     /// <summary>The result of the last evaluation of the alert rules; null before the first.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
@@ -8,6 +9,7 @@ using Clustermgr.Sources.Hosts;
 namespace Clustermgr.Analysis.Clients;
 
 /// <summary>What real clients get, from the counters of the access services.</summary>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed class ClientRequests
 {
     private static readonly TimeSpan LoadBalancerRetention = TimeSpan.FromMinutes(15);

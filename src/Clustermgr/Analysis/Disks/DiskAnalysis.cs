@@ -1,5 +1,7 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
@@ -8,6 +10,7 @@ using Clustermgr.Sources.Stat;
 namespace Clustermgr.Analysis.Disks;
 
 /// <summary>The third stage of the analysis: the state of each disk, and the leader's disk statistics.</summary>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed class DiskAnalysis
 {
     private static readonly TimeSpan HangRetention = TimeSpan.FromMinutes(2);

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Configuration;
@@ -12,6 +13,7 @@ namespace Clustermgr.Analysis.Incidents;
 /// <param name="Never">An action to avoid, phrased to follow "Do not"; null if none.</param>
 /// <param name="FixedWhen">How an operator can verify that the incident is over.</param>
 /// <param name="Since">When the outage began, or else when the incident was first seen.</param>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed record Incident(
     string Cause,
     ImmutableArray<string> Subjects,

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 
@@ -7,6 +9,7 @@ namespace Clustermgr.Analysis.Members;
 /// <param name="Row">The entry in the leader's list; only id and role are set while no leader responds.</param>
 /// <param name="IsLeader">Whether this is the leader's own entry, which has no health information.</param>
 /// <param name="Member">The polled member; null if the peer is not polled, or has never responded.</param>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Member)
 {
     /// <summary>The leader's commit index minus the peer's match index, at least 0. Null if either is missing, or while

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Services;
@@ -8,6 +9,7 @@ namespace Clustermgr.Analysis.Volumes;
 /// <summary>Computes which volumes would lose data or writes if hosts or disks were removed, as before
 /// maintenance.</summary>
 /// <param name="hosts">URLs of blobnodes.</param>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> hosts, IEnumerable<ulong> disks)
 {
     private readonly HashSet<string> _hosts = new(hosts.Select(NormalizeHost), StringComparer.OrdinalIgnoreCase);

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
@@ -10,6 +11,7 @@ namespace Clustermgr.Analysis.Volumes;
 /// <param name="Disks">The unavailable disks, by disk id.</param>
 /// <param name="Losses">The groups of damaged volumes, worst first.</param>
 /// <param name="UnknownReason">The reason why the real risk may be higher; null if the risk is known.</param>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed record VolumeRisk(
     IReadOnlyDictionary<ulong, UnavailableDisk> Disks,
     ImmutableArray<VolumeLoss> Losses,

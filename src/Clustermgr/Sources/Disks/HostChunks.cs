@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Sources.Disks;
@@ -6,6 +8,7 @@ namespace Clustermgr.Sources.Disks;
 public sealed record IdcBalance(string Idc, double Smallest, double Median, double Largest);
 
 /// <summary>Free and used chunks by host, from one listing of all normal disks.</summary>
+[JsonConverter(typeof(NeverSerialized))]
 public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<DiskBatch, HostChunks>
 {
     public static readonly TimeSpan ScanInterval = TimeSpan.FromMinutes(5);

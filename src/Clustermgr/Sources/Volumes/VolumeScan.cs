@@ -1,7 +1,10 @@
+using System.Text.Json.Serialization;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Sources.Volumes;
 
+[JsonConverter(typeof(NeverSerialized))]
 public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumeBatch, VolumeScan>
 {
     /// <summary>Maximum number of combinations of code mode and missing units; a cluster has a few dozen.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
@@ -9,6 +10,7 @@ namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>The result of a one-off check of a cluster's members.</summary>
 /// <param name="Notes">Sentences about data that could not be read, with remediation.</param>
+[JsonConverter(typeof(NeverSerialized))]
 internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string> Notes) : IClusterReport
 {
     public ClusterAnalysis Analysis => Status.Analysis;

@@ -1,9 +1,11 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Polling.History;
 
 /// <summary>The recent events of one cluster, and one sample of its statistics per minute.</summary>
+[JsonConverter(typeof(NeverSerialized))]
 internal sealed class ClusterHistory(string cluster, EventSequence sequence, IncidentRecorder? incidents = null)
 {
     /// <summary>Six hours of samples, at one per minute.</summary>
