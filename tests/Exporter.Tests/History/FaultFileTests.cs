@@ -19,6 +19,45 @@ public sealed class FaultFileTests
         Assert.Equal(cause, recorded.Polled.Analysis.Incidents.SingleOrDefault()?.Cause);
     }
 
+    /// <summary>After a rollback to 1.4.0, faults.json stays as it is until the next upgrade.</summary>
+    [Theory]
+    [InlineData("kill 2 3", "start 2 3", true)]
+    [InlineData("kill 2 3", "start 2 3", false)]
+    [InlineData("io 5 hung", "io 5 none", true)]
+    [InlineData("io 5 hung", "io 5 none", false)]
+    [InlineData("", "disk 5 repaired", true)]
+    [InlineData("", "disk 5 repaired", false)]
+    public async Task AnOldFilePagesForNoFaultThatIsOver(string fault, string meanwhile, bool isDated)
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(90, fault);
+
+        await recorded.RestartAsync(2 * 3600, meanwhile, isDated);
+
+        for (var step = 0; step < 18; step++)
+        {
+            recorded.Run(10);
+            Assert.DoesNotMatch(@"(?m)^clustermgr_page\{.* 1$", recorded.Polled.Page);
+            Assert.False(isDated && recorded.Polled.Analysis.Paging.Open.Length > 0);
+        }
+        Assert.Empty(recorded.Polled.Analysis.Paging.Open);
+    }
+
+    [Theory]
+    [InlineData("kill 3", "", false)]
+    [InlineData("io 5 hung", "", false)]
+    [InlineData("", "disk 5 repaired", true)]
+    public async Task APageNeedsNoNewDelayAfterAShortRestart(string fault, string meanwhile, bool isDated)
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(660, fault);
+
+        await recorded.RestartAsync(30, meanwhile, isDated);
+        recorded.Run(20);
+
+        Assert.Matches(@"(?m)^clustermgr_page\{.* 1$", recorded.Polled.Page);
+    }
+
     [Fact]
     public async Task TheProcessesOfAClusterThatIsDownSurviveRestarts()
     {

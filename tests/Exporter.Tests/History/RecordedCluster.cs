@@ -54,7 +54,8 @@ internal sealed class RecordedCluster : IDisposable
         }
     }
 
-    public async Task RestartAsync(int seconds, string meanwhile = "")
+    /// <param name="isDated">False to leave faults.json without its time, as version 1.5.0 does.</param>
+    public async Task RestartAsync(int seconds, string meanwhile = "", bool isDated = true)
     {
         await Task.WhenAll(_savers.Select(saver => saver.StopAsync(CancellationToken.None)));
         _storage.Dispose();
@@ -62,6 +63,12 @@ internal sealed class RecordedCluster : IDisposable
         Run(0, meanwhile);
         Polled.Run(seconds);
         await stopped;
+        if (!isDated)
+        {
+            var faults = JsonNode.Parse(File.ReadAllText(Path.Combine(_state.Path, "faults.json")))!;
+            Assert.True(faults["clusters"]![0]!.AsObject().Remove("savedAt"));
+            _state.Write("faults.json", faults.ToJsonString());
+        }
         Start();
     }
 

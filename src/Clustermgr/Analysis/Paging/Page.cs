@@ -37,6 +37,14 @@ public sealed record Page(
     [System.Text.Json.Serialization.JsonIgnore]
     public bool IsRecovered => ClearSince is not null;
 
+    /// <summary>Whether this exporter votes for the page. A stored page may have resolved long ago, so it gets no vote
+    /// until its fault is seen again. If it is still firing, the rules hold it.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public bool HasVote => WasSeen && !IsUnknown;
+
+    /// <summary>Whether this process has seen the fault.</summary>
+    internal bool WasSeen { get; init; }
+
     /// <summary>Since when the fault has been gone; null while it lasts.</summary>
     internal DateTimeOffset? ClearSince { get; init; }
 }

@@ -60,8 +60,8 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
             .AddRange(over);
         var pending = present.Select(same => same.Key).Except(pages.Select(page => page.Key)).ToList();
 
-        // An all-clear for a kind would also resolve its open pages that have no vote, because they cannot be seen.
-        var undecided = pending.Concat(pages.Where(page => page.IsUnknown).Select(page => page.Key)).ToList();
+        // An all-clear for a kind would also resolve its open pages that have no vote.
+        var undecided = pending.Concat(pages.Where(page => !page.HasVote).Select(page => page.Key)).ToList();
         return new([.. pages.OrderBy(page => page.Key.Kind)], timers)
         {
             At = _now,
@@ -171,6 +171,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
             Remediation = incident?.Remediation ?? [],
             Conditions = [.. candidates.SelectMany(candidate => candidate.Needs).Select(kind => kind.Name).Distinct()],
             Scope = candidates.Min(candidate => candidate.Scope) ?? (_evidence.AreWritesClear ? null : page.Scope),
+            WasSeen = true,
             IsUnknown = false,
             ClearSince = null,
         };

@@ -55,9 +55,10 @@ public sealed record DiskRecords
     /// <summary>Whether <see cref="FailedAt"/> has every disk that has failed so far.</summary>
     public bool KnowsAllFailures => OnceWhole.Contains(DiskState.Repairing) && OnceWhole.Contains(DiskState.Repaired);
 
-    /// <summary>Starts from the failures that an earlier process knew, so that any other one is new.</summary>
-    public static DiskRecords Restore(ImmutableDictionary<ulong, DateTimeOffset?> failedAt) =>
-        new() { FailedAt = failedAt, OnceWhole = [.. DiskStates.Listed] };
+    /// <summary>Starts from the failures that an earlier process knew.</summary>
+    /// <param name="isRecent">Whether any other failure is new, even if its disk is repaired already.</param>
+    public static DiskRecords Restore(ImmutableDictionary<ulong, DateTimeOffset?> failedAt, bool isRecent) =>
+        new() { FailedAt = failedAt, OnceWhole = isRecent ? [.. DiskStates.Listed] : [] };
 
     /// <summary>Counts the running repairs as old: a one-off check has not seen them begin.</summary>
     internal DiskRecords WithOldRepairs() =>

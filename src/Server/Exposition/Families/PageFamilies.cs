@@ -28,7 +28,7 @@ internal static class PageFamilies
                 + "this page is faulty. At most 21 subjects of a page are 1.",
             (lines, analysis) =>
             {
-                foreach (var page in analysis.Paging.Open.Where(page => !page.IsUnknown))
+                foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
                 {
                     lines.Add(true, GetLabels(page.Key));
                 }

@@ -14,6 +14,7 @@ namespace ClustermgrExporter.Polling.Saved;
 /// <param name="FailedAt">When each failed disk was first seen; null if the disks were never listed.</param>
 /// <param name="Hangs">How long each disk was hung before it was marked broken.</param>
 /// <param name="Requests">The window of requests; null unless many of them have failed.</param>
+/// <param name="SavedAt">Rounded down to <see cref="SavedAtStep"/>; null in a file of version 1.5.0.</param>
 internal sealed record SavedFaults(
     string Cluster,
     ImmutableArray<SavedDisk> Disks,
@@ -23,9 +24,16 @@ internal sealed record SavedFaults(
     ImmutableArray<PageTimer> Timers,
     ServicePlace[]? Reached = null,
     MemberFault? MemberFault = null,
-    SavedRequests[]? Requests = null
+    SavedRequests[]? Requests = null,
+    DateTimeOffset? SavedAt = null
 )
 {
+    /// <summary>Older faults may have paged and ended under another version, as after a rollback.</summary>
+    private static readonly TimeSpan MaxAge = TimeSpan.FromHours(1);
+
+    /// <summary>The file is written whenever its content changes, so its time changes only this often.</summary>
+    private static readonly TimeSpan SavedAtStep = TimeSpan.FromMinutes(10);
+
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(3650);
 
     /// <summary>False if a value would overflow a calculation, or names nothing.</summary>
@@ -55,7 +63,7 @@ internal sealed record SavedFaults(
                 io.Damage
             ).Shift(snapshot.WallClockOffset),
         ];
-        var memory = analysis.Memory;
+        var (memory, now) = (analysis.Memory, snapshot.ToWallClock(snapshot.At));
         return new(
             snapshot.Cluster,
             disks,
@@ -74,17 +82,21 @@ internal sealed record SavedFaults(
                     .Union(snapshot.ReachedEarlier),
             ],
             memory.MemberFault is { } fault ? fault with { LastSeen = snapshot.ToWallClock(fault.LastSeen) } : null,
-            SavedRequests.From(memory.Requests, snapshot.WallClockOffset)
+            SavedRequests.From(memory.Requests, snapshot.WallClockOffset),
+            now.AddTicks(-(now.Ticks % SavedAtStep.Ticks))
         );
     }
 
     /// <summary>Adds the faults to the first analysis of a process, whose two clocks still agree.</summary>
-    public ClusterAnalysis Restore(ClusterAnalysis start) =>
-        new(
+    public ClusterAnalysis Restore(ClusterAnalysis start)
+    {
+        var oldest = start.Snapshot.At - MaxAge - SavedAtStep;
+        var isRecent = SavedAt >= oldest;
+        return new(
             start.Snapshot with
             {
                 ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],
-                Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt),
+                Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt, isRecent),
                 DiskIo = Disks
                     .Where(_ => start.Snapshot.Settings.MeasuresDisks)
                     .Aggregate(
@@ -92,13 +104,17 @@ internal sealed record SavedFaults(
                         (records, disk) =>
                             records.Adopt(
                                 disk.Host,
-                                new(disk.Id, disk.ReadAt) { Stalls = disk.Stalls, Damage = disk.Damage }
+                                new(disk.Id, disk.ReadAt)
+                                {
+                                    Stalls = isRecent || disk.ReadAt >= oldest ? disk.Stalls : [],
+                                    Damage = disk.Damage,
+                                }
                             )
                     ),
             },
             new()
             {
-                Paging = new(Pages, Timers),
+                Paging = SavedAt < oldest ? PageList.None : new(Pages, Timers),
                 Requests = new([
                     .. from saved in Requests ?? [] where saved.At <= start.Snapshot.At select saved.ToSample(),
                 ]),
@@ -109,6 +125,7 @@ internal sealed record SavedFaults(
                 ),
             }
         );
+    }
 }
 
 internal sealed record SavedDisk(
