@@ -14,7 +14,7 @@ groups:
   - alert: ClustermgrQuorumDown
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="quorum_down"} and last_over_time(clustermgr_page{page="quorum_down"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="quorum_down"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="quorum_down"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: &runbook '{{ or $externalLabels.docs_url (printf "(clustermgr_exporter_url_info or on (job, instance) clustermgr:url) and on (job, instance) clustermgr_up{cluster=%q} or on () clustermgr:url or on () vector(0)" $labels.cluster | query | first | label "url") }}/runbooks.md?cluster={{ $labels.cluster | urlquery }}#clustermgr{{ or $labels.ticket $labels.alertname $labels.page | reReplaceAll "^Clustermgr|_" "" | toLower }}'
@@ -26,7 +26,7 @@ groups:
   - alert: ClustermgrMemberFault
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="member_fault"} and last_over_time(clustermgr_page{page="member_fault"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="member_fault"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="member_fault"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -38,7 +38,7 @@ groups:
   - alert: ClustermgrHostsDown
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="hosts_down"} and last_over_time(clustermgr_page{page="hosts_down"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="hosts_down"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="hosts_down"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -50,7 +50,7 @@ groups:
   - alert: ClustermgrSomeClientsFail
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="some_clients_fail"} and last_over_time(clustermgr_page{page="some_clients_fail"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="some_clients_fail"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="some_clients_fail"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -62,7 +62,7 @@ groups:
   - alert: ClustermgrAllClientsFail
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="all_clients_fail"} and last_over_time(clustermgr_page{page="all_clients_fail"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="all_clients_fail"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="all_clients_fail"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -74,7 +74,7 @@ groups:
   - alert: ClustermgrDiskHung
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="disk_hung"} and last_over_time(clustermgr_page{page="disk_hung"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_hung"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_hung"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -86,7 +86,7 @@ groups:
   - alert: ClustermgrDiskBroken
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="disk_broken"} and last_over_time(clustermgr_page{page="disk_broken"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_broken"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_broken"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -98,7 +98,7 @@ groups:
   - alert: ClustermgrDataAtRisk
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="data_at_risk"} and last_over_time(clustermgr_page{page="data_at_risk"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="data_at_risk"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="data_at_risk"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -110,7 +110,7 @@ groups:
   - alert: ClustermgrRepairBlocked
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="repair_blocked"} and last_over_time(clustermgr_page{page="repair_blocked"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="repair_blocked"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="repair_blocked"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -122,7 +122,7 @@ groups:
   - alert: ClustermgrOutOfSpace
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="out_of_space"} and last_over_time(clustermgr_page{page="out_of_space"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="out_of_space"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="out_of_space"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -134,7 +134,7 @@ groups:
   - alert: ClustermgrMonitoringBlind
     expr: |
       (min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="monitoring_blind"} and last_over_time(clustermgr_page{page="monitoring_blind"}[70s]))
-      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="monitoring_blind"}[1d])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
+      or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page="monitoring_blind"}[15m])), "cluster", "$1", "cubefs_cluster", "(.+)")) == 1
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
@@ -170,17 +170,23 @@ groups:
       or on () label_replace(vector(0), "url", "docs", "", "")
 
   # The vote on pages that are open. A page that nobody votes on ends when an exporter finds its area healthy, or when the
-  # cluster is removed. Otherwise there is no sample.
+  # cluster is removed. Otherwise it is held: recorded again, for a day after an exporter last had it open. If these rules
+  # were not loaded for an hour, as after a rollback, they have forgotten it. The last two lines take over the open pages
+  # of the classic rules, and of the compact rules of 1.5.0.
   - record: cubefs_cluster_page:clustermgr_page:min
     expr: |
       min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(last_over_time(clustermgr_page[70s]), "cubefs_cluster", "$1", "cluster", "(.+)"))
         and on (cubefs_cluster, page, subject) last_over_time(ALERTS{page!=""}[2m])
-      or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min[1d])) == 1)
+      or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)
         and on (cubefs_cluster, exported_cluster, page) label_replace(last_over_time(clustermgr_page{subject=""}[70s]) == 0, "cubefs_cluster", "$1", "cluster", "(.+)")
-      or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min[1d])) == 1)
+      or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)
         and on (cubefs_cluster, exported_cluster) label_replace(max by (cluster, exported_cluster) (
           clustermgr_exporter_cluster_retired or clustermgr_exporter_cluster_unwatched_timestamp_seconds or last_over_time(clustermgr_cluster_info{simulated="true"}[15m]))
           unless on (cluster, exported_cluster) last_over_time(clustermgr_up[2m]), "cubefs_cluster", "$1", "cluster", "(.+)")
+      or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page!="test_page"}[1h])) == 1
+        and on (cubefs_cluster, page, subject) label_replace(last_over_time(clustermgr_page_info[1d]), "cubefs_cluster", "$1", "cluster", "(.+)")
+      or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(last_over_time(cluster_page:clustermgr_page:min[1d]) == 1 and on (cluster, page, subject) last_over_time(ALERTS{page!="",cubefs_cluster=""}[2m]), "cubefs_cluster", "$1", "cluster", "(.+)"))
+        unless on (cubefs_cluster, exported_cluster, page, subject) last_over_time(cubefs_cluster_page:clustermgr_page:min[3m])
 
 # What needs hours of samples, or an observer outside the exporter.
 - name: clustermgr-trends
@@ -208,7 +214,7 @@ groups:
           and last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[1h] offset 3h))
       unless (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) == 0 and on (cubefs_cluster, exported_cluster) (
         label_replace(last_over_time(clustermgr_client_write_obstacle_info{kind="hosts"}[3m]), "cubefs_cluster", "$1", "cluster", "(.+)")
-        or last_over_time(cubefs_cluster_page:clustermgr_page:min{page=~"quorum_down|member_fault|hosts_down|out_of_space"}[1d]) == 1))), "cluster", "$1", "cubefs_cluster", "(.+)")
+        or last_over_time(cubefs_cluster_page:clustermgr_page:min{page=~"quorum_down|member_fault|hosts_down|out_of_space"}[15m]) == 1))), "cluster", "$1", "cubefs_cluster", "(.+)")
       unless on (cluster, exported_cluster) cluster:clustermgr_retired:bool, "alertname", "WritableSpaceCritical", "", "")
     for: 15m
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }

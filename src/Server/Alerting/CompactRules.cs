@@ -9,6 +9,9 @@ internal static class CompactRules
     public const string File = "clustermgr-compact.rules.yaml";
     public const string TicketAlert = "ClustermgrTicket";
 
+    /// <summary>The series of other rules files from which the compact rules take over open pages.</summary>
+    public const string ClassicVote = "cluster_page:clustermgr_page:min";
+
     /// <summary>Rules that only Prometheus needs.</summary>
     public static readonly ImmutableArray<string> NotEvaluated =
     [

@@ -164,6 +164,7 @@ internal static partial class CustomRules
                 .Select(entry => entry.Rule.Name)
                 .Concat(series)
                 .Concat(CompactRules.NotEvaluated)
+                .Append(CompactRules.ClassicVote)
                 .Except(skippedNames)
                 .ToHashSet();
             var all = read.ConvertAll(entry => entry.Rule);

@@ -138,6 +138,26 @@ internal sealed class InputSeries(TimeSpan interval)
     public AlertTimeline Evaluate(AlertRules rules) =>
         Evaluate(rules, times => new() { [""] = new(rules, times, null) }, static (_, _) => "");
 
+    /// <summary>Evaluates the rules that are loaded at each time. Recorded series outlast their rules.</summary>
+    public AlertTimeline Evaluate(Func<TimeSpan, AlertRules> getLoaded)
+    {
+        var store = new SeriesStore(new SampleTimes());
+        var feed = new Feed(this, getLoaded(Scrapes * interval), (_, _) => store);
+        var steps = new SortedDictionary<TimeSpan, HashSet<(string, string, string)>>();
+        var evaluator = new RuleEvaluator(getLoaded(default), store);
+        for (var step = 0; step < Scrapes; step++)
+        {
+            var at = step * interval;
+            evaluator = getLoaded(at) == getLoaded(at - interval) ? evaluator : new(getLoaded(at), store);
+            var sample = store.Times.Add(at.TotalSeconds, double.PositiveInfinity);
+            feed.Add(step, sample);
+            evaluator.Evaluate(new Instant(store, sample, at.TotalSeconds));
+            Assert.Empty(evaluator.Failures);
+            steps[at] = [.. Firing(evaluator.Active)];
+        }
+        return AlertTimeline.Of(steps, interval, "");
+    }
+
     /// <summary>Returns the paging alerts that Prometheus would send, and the ticket that inhibits one.</summary>
     public List<SentPage> GetSentPages(AlertRules rules)
     {
