@@ -17,6 +17,10 @@ public sealed record MemberSource(string Scheme, string Name, int? Port, string 
 
     private const int DefaultPort = 9998;
 
+    /// <summary>The most addresses that the name may have. Real raft clusters are much smaller than the
+    /// default.</summary>
+    public int MaxAddresses { get; init; } = 64;
+
     public static bool IsMatch(string text) => text.StartsWith(AddressPrefix, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns null on failure, with an error text to append to the name of the setting.</summary>

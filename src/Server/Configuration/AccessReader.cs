@@ -13,7 +13,10 @@ internal static class AccessReader
         {
             cluster.Error("access", $"has {entries.Length} entries; list at most {AccessRecords.MaxServices}");
         }
-        return ([.. entries.OfType<Uri>()], [.. entries.OfType<MemberSource>()]);
+        return (
+            [.. entries.OfType<Uri>()],
+            [.. entries.OfType<MemberSource>().Select(name => name with { MaxAddresses = AccessRecords.MaxServices })]
+        );
     }
 
     private static object? Parse(string text, out string error) =>

@@ -14,9 +14,6 @@ internal sealed class DnsLookup(
     Func<string, CancellationToken, Task<IPAddress[]>> system
 )
 {
-    /// <summary>The maximum number of members per DNS name. Real raft clusters are much smaller.</summary>
-    public const int MaxMembers = 64;
-
     /// <summary>The value of <see cref="DnsAnswer.Name"/> for a result from the system resolver.</summary>
     private const string Hosts = "/etc/hosts";
 
@@ -48,7 +45,7 @@ internal sealed class DnsLookup(
                 }
                 var (hosts, code) = source.Port is { } port
                     ? await FindAddressesAsync(client, name, port, ct)
-                    : await FindServicesAsync(client, name, resolveTargets: !servers.IsEmpty, ct);
+                    : await FindServicesAsync(client, name, servers.IsEmpty ? 0 : source.MaxAddresses, ct);
                 if (hosts.Count > 0)
                 {
                     return CreateAnswer(name, source, hosts) with { Name = name };
@@ -127,11 +124,11 @@ internal sealed class DnsLookup(
         }
     }
 
-    /// <param name="resolveTargets">True if DNS servers are configured; they then also resolve the SRV targets.</param>
+    /// <param name="maxTargets">How many SRV targets to resolve too; 0 leaves them to the system resolver.</param>
     private static async Task<(List<(string Host, int Port)> Hosts, DnsHeaderResponseCode Code)> FindServicesAsync(
         LookupClient client,
         string name,
-        bool resolveTargets,
+        int maxTargets,
         CancellationToken ct
     )
     {
@@ -145,19 +142,17 @@ internal sealed class DnsLookup(
             .OrderBy(service => service.Host, StringComparer.Ordinal)
             .ThenBy(service => service.Port)
             .ToList();
-        await Task.WhenAll(
-            (resolveTargets ? services : [])
-                .Take(MaxMembers)
-                .Select(service => ResolveTargetAsync(client, service.Host, ct))
-        );
+        await Task.WhenAll(services.Take(maxTargets).Select(service => ResolveTargetAsync(client, service.Host, ct)));
         return (services, query.Header.ResponseCode);
     }
 
     private static DnsAnswer CreateAnswer(string name, MemberSource source, List<(string Host, int Port)> hosts)
     {
-        if (hosts.Count > MaxMembers)
+        if (hosts.Count > source.MaxAddresses)
         {
-            return DnsAnswer.FromFailure($"{Printable(name)} stands for more than {MaxMembers} members");
+            return DnsAnswer.FromFailure(
+                $"{Printable(name)} has {hosts.Count} addresses; the limit is {source.MaxAddresses}"
+            );
         }
         var members = hosts.Select(host => source.CreateMember(host.Host, host.Port)).ToList();
         if (members.IndexOf(null) is var bad and >= 0)

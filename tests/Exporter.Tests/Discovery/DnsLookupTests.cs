@@ -91,9 +91,9 @@ public sealed class DnsLookupTests : IDisposable
     [Fact]
     public async Task TruncatedUdpResponseIsRetriedOverTcp()
     {
-        _dns.SetAddresses("cm.test", 60, [.. Enumerable.Range(1, DnsLookup.MaxMembers).Select(i => $"10.0.0.{i}")]);
+        _dns.SetAddresses("cm.test", 60, [.. Enumerable.Range(1, 64).Select(i => $"10.0.0.{i}")]);
         _dns.Fault = DnsFault.Truncation;
-        Assert.Equal(DnsLookup.MaxMembers, (await ResolveAsync("dns+http://cm.test:9998")).Members.Length);
+        Assert.Equal(64, (await ResolveAsync("dns+http://cm.test:9998")).Members.Length);
     }
 
     [Fact]
@@ -108,7 +108,7 @@ public sealed class DnsLookupTests : IDisposable
             "\"empty.test\" has no addresses (no records of that type)",
             await FailureAsync("dns+http://empty.test:1")
         );
-        Assert.Equal("\"crowd.test\" stands for more than 64 members", await FailureAsync("dns+http://crowd.test:1"));
+        Assert.Equal("\"crowd.test\" has 65 addresses; the limit is 64", await FailureAsync("dns+http://crowd.test:1"));
         Assert.Equal(
             "\"empty.test\" has no SRV records (no records of that type)",
             await FailureAsync("dns+srv+http://empty.test")

@@ -1,0 +1,69 @@
+using ClustermgrExporter.Discovery;
+using ClustermgrExporter.Tests.Cli;
+using ClustermgrExporter.Tests.Config;
+
+namespace ClustermgrExporter.Tests.Polling;
+
+public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
+{
+    [Theory]
+    [InlineData(100, "service ACCESS off")]
+    [InlineData(100, "process ACCESS stranded")]
+    [InlineData(256, "process ACCESS hung")]
+    public void AnOutageOfAllServicesPagesWithBoundedSeries(int count, string fault)
+    {
+        var clock = new ManualClock();
+        var urls = GetAddresses(count).Select(address => $"http://{address}:9500").ToList();
+        using var cluster = new SimulatedCluster(new(), clock);
+        cluster.State.Services.AddRange(urls.Select(url => new SimulatedService("ACCESS", url, "z0")));
+        var polled = new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
+        {
+            Config = new()
+            {
+                Clusters = [StatusCliFixture.Config(cluster) with { Access = [.. urls.Select(url => new Uri(url))] }],
+            },
+        };
+        SimulatorCommands.Execute(cluster, "traffic 10");
+        polled.Start().Run(60);
+        Assert.Equal(count, polled.Analysis.Clients.Requests.Measured.Length);
+        Assert.InRange(CountSeries(), 1, 332 + (2 * count));
+
+        SimulatorCommands.Execute(cluster, fault);
+        polled.Run(170);
+
+        Assert.Contains(polled.Analysis.Paging.Open, page => page.Key.Kind == PageKind.AllClientsFail);
+        Assert.InRange(CountSeries(), 1, 500 + (2 * count));
+
+        int CountSeries() => Regex.Count(polled.Page, "(?m)^clustermgr_");
+    }
+
+    [Fact]
+    public void AListOfAThousandServicesIsRefused() =>
+        Assert.Contains(
+            "has 1000 entries; list at most 256",
+            Assert.Single(Parse(GetAddresses(1000).Select(address => $"http://{address}:9500")).Errors),
+            StringComparison.Ordinal
+        );
+
+    [Theory]
+    [InlineData(100, 100, "")]
+    [InlineData(1000, 0, "\"access.test\" has 1000 addresses; the limit is 256")]
+    public async Task ADnsNameMayHaveAsManyServicesAsAList(int count, int found, string failure)
+    {
+        var lookup = new DnsLookup(
+            () => ResolverSettings.Parse("nameserver 127.0.0.1"),
+            (_, _) => Task.FromResult(GetAddresses(count).Select(IPAddress.Parse).ToArray())
+        );
+        var source = Parse(["dns+http://access.test:9500"]).Config!.Clusters[0].AccessSources[0];
+
+        var answer = await lookup.ResolveAsync(source, [], "/etc/hosts", TestContext.Current.CancellationToken);
+
+        Assert.Equal((found, failure), (answer.Members.Length, answer.Failure));
+    }
+
+    private ConfigResult Parse(IEnumerable<string> access) =>
+        folder.Parse($"clusters: [{{ name: prod, members: [http://a:9998], access: [{string.Join(", ", access)}] }}]");
+
+    private static IEnumerable<string> GetAddresses(int count) =>
+        Enumerable.Range(0, count).Select(index => $"10.5.{index / 250}.{1 + (index % 250)}");
+}
