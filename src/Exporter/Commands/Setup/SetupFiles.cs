@@ -121,7 +121,8 @@ internal sealed record SetupFiles(
             select $"    {secret.Section}: {{ {secret.Key}: {Quote(file)} }}",
         ];
 
-    private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
+    /// <summary>In the single quotes of YAML, a line break would become a space.</summary>
+    private static string Quote(string text) => Quoted.From(text, int.MaxValue);
 
     private static string Join(IEnumerable<string> lines) => string.Join('\n', lines) + "\n";
 }
