@@ -7,7 +7,7 @@ name: clustermgr
 services:
   exporter:
     build: ../..
-    image: clustermgr-exporter:1.5.0
+    image: clustermgr-exporter:1.6.0
     command: [demo, --clusters=3, --web.listen-address=:19998]
     # command: [--config.file=/etc/clustermgr-exporter/exporter.yaml]
     environment:
