@@ -185,6 +185,25 @@ public sealed class CompactRulesTests
     }
 
     [Fact]
+    public void AnExporterThatEvaluatesTheseRulesRestoresAPageOnlyForItsCluster()
+    {
+        using var folder = new TempFolder();
+        var healthy = IncidentRun.Play(
+            IncidentTable.Create(["well", "12:00", "", "", ""]),
+            ExporterPlacement.Central,
+            Matrix.Other
+        );
+        var input = Play(12, "1:00 kill 2 3; 5:00 start 2 3", "").Beside(healthy);
+
+        var timeline = input.EvaluateApart(
+            Matrix.Compact,
+            (new HashSet<TimeSpan> { TimeSpan.FromMinutes(4) }, folder.Path)
+        );
+
+        Assert.Equal(input.Evaluate(Matrix.Compact).Pages, timeline.Pages);
+    }
+
+    [Fact]
     public void AProvenRepairDoesNotPageAgainAfterARestartWithStorage() =>
         Assert.Single(
             Play(

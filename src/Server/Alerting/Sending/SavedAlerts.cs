@@ -80,7 +80,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
             foreach (var series in Past)
             {
                 var isOwn = DirectRules.ExporterMetrics.Contains(series.Metric);
-                if (find(isOwn ? "" : series.Labels.GetValueOrDefault("cluster", "")) is { } owner)
+                if (find(isOwn ? "" : FindCluster(series.Labels) ?? "") is { } owner)
                 {
                     series.Restore(owner, savedAt);
                 }
@@ -89,7 +89,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
         var sample = times.Add(now, rules.MaxLookbackSeconds);
         foreach (var saved in Memory)
         {
-            if (saved.Labels.GetValueOrDefault("cluster") is { } cluster)
+            if (FindCluster(saved.Labels) is { } cluster)
             {
                 find(cluster)?.RestoreSample(saved, sample);
             }
@@ -110,4 +110,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
             }
         }
     }
+
+    private static string? FindCluster(Dictionary<string, string> labels) =>
+        CustomRules.ClusterLabels.Where(labels.ContainsKey).Select(name => labels[name]).FirstOrDefault();
 }
