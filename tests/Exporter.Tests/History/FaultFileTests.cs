@@ -59,6 +59,18 @@ public sealed class FaultFileTests
     }
 
     [Fact]
+    public async Task ADiskThatWasHungLongAgoPagesWhenItIsBroken()
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(90, "io 5 hung");
+
+        await recorded.RestartAsync(2 * 3600, "io 5 none; disk 5 broken");
+        recorded.Run(30);
+
+        Assert.Equal(PageKind.DiskBroken, Assert.Single(recorded.Polled.Analysis.Paging.Open).Key.Kind);
+    }
+
+    [Fact]
     public async Task TheProcessesOfAClusterThatIsDownSurviveRestarts()
     {
         using var recorded = new RecordedCluster();

@@ -119,10 +119,13 @@ internal sealed record SavedFaults(
                     .. from saved in Requests ?? [] where saved.At <= start.Snapshot.At select saved.ToSample(),
                 ]),
                 MemberFault = MemberFault?.LastSeen <= start.Snapshot.At ? MemberFault : null,
-                HungDisks = Hangs.ToImmutableDictionary(
-                    hang => hang.Key,
-                    hang => (start.Snapshot.At - hang.Value, start.Snapshot.At)
-                ),
+                // A disk that was hung does not page as broken. An old hang must not hide a new failure.
+                HungDisks = Hangs
+                    .Where(hang => isRecent || FailedAt?.ContainsKey(hang.Key) is true)
+                    .ToImmutableDictionary(
+                        hang => hang.Key,
+                        hang => (start.Snapshot.At - hang.Value, start.Snapshot.At)
+                    ),
             }
         );
     }
