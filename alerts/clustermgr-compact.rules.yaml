@@ -176,7 +176,7 @@ groups:
   - record: cubefs_cluster_page:clustermgr_page:min
     expr: |
       min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(last_over_time(clustermgr_page[70s]), "cubefs_cluster", "$1", "cluster", "(.+)"))
-        and on (cubefs_cluster, page, subject) last_over_time(ALERTS{page!=""}[2m])
+        and on (cubefs_cluster, page, subject) (last_over_time(ALERTS{page!=""}[2m]) or last_over_time(cubefs_cluster_page:clustermgr_page:min[1h]) == 1)
       or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)
         and on (cubefs_cluster, exported_cluster, page) label_replace(last_over_time(clustermgr_page{subject=""}[70s]) == 0, "cubefs_cluster", "$1", "cluster", "(.+)")
       or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)
@@ -184,8 +184,8 @@ groups:
           clustermgr_exporter_cluster_retired or clustermgr_exporter_cluster_unwatched_timestamp_seconds or last_over_time(clustermgr_cluster_info{simulated="true"}[15m]))
           unless on (cluster, exported_cluster) last_over_time(clustermgr_up[2m]), "cubefs_cluster", "$1", "cluster", "(.+)")
       or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (last_over_time(cubefs_cluster_page:clustermgr_page:min{page!="test_page"}[1h])) == 1
-        and on (cubefs_cluster, page, subject) label_replace(last_over_time(clustermgr_page_info[1d]), "cubefs_cluster", "$1", "cluster", "(.+)")
-      or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(last_over_time(cluster_page:clustermgr_page:min[1d]) == 1 and on (cluster, page, subject) last_over_time(ALERTS{page!="",cubefs_cluster=""}[2m]), "cubefs_cluster", "$1", "cluster", "(.+)"))
+        and on (cubefs_cluster, exported_cluster, page, subject) label_replace(last_over_time(clustermgr_page_info[1d]), "cubefs_cluster", "$1", "cluster", "(.+)")
+      or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(last_over_time(cluster_page:clustermgr_page:min[1d]) == 1 and on (cluster, exported_cluster, page, subject) last_over_time(ALERTS{page!="",cubefs_cluster=""}[2m]), "cubefs_cluster", "$1", "cluster", "(.+)"))
         unless on (cubefs_cluster, exported_cluster, page, subject) last_over_time(cubefs_cluster_page:clustermgr_page:min[3m])
 
 # What needs hours of samples, or an observer outside the exporter.

@@ -36,6 +36,22 @@ public sealed class RulesUpgradeTests
     }
 
     [Fact]
+    public void APageThatEndedWhileTheRulesWereNotLoadedIsNotHeld()
+    {
+        const string Labels = """{cluster="prod",page="disk_hung",subject="disk 5"}""";
+        var (input, other) = (new InputSeries(TimeSpan.FromMinutes(1)), new AlertRules([]));
+        input.Add([new($"clustermgr_page{Labels}", "1"), new($"clustermgr_page_info{Labels}", "1")]);
+        while (input.Scrapes < 20)
+        {
+            input.Add(input.Scrapes is > 5 and < 12 ? [new($"clustermgr_page{Labels}", "0")] : []);
+        }
+
+        var timeline = input.Evaluate(at => at.TotalMinutes is > 4 and < 9 ? other : Matrix.Compact);
+
+        Assert.Equal(4, Assert.Single(timeline.Pages, page => page.Alert == "DiskHung").To.TotalMinutes);
+    }
+
+    [Fact]
     public void APageIsHeldForADayWithoutAnExporter()
     {
         var timeline = VoteOnce(hours: 26).Evaluate(Matrix.Compact);
