@@ -165,36 +165,6 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
     public async Task<double?> ValueAsync(string expression, CancellationToken ct) =>
         await QueryAsync(expression, ct) is [var (_, value)] ? value : null;
 
-    /// <summary>Returns the raw samples of each matching series between two times, given in Unix seconds.</summary>
-    public async Task<IReadOnlyList<IReadOnlyList<(double At, double Value)>>> SamplesAsync(
-        string selector,
-        double from,
-        double to,
-        CancellationToken ct
-    )
-    {
-        var answer = await GetAsync(
-            $"/api/v1/query?query={Uri.EscapeDataString(string.Create(CultureInfo.InvariantCulture, $"{selector}[{Math.Ceiling((to - from) * 1000)}ms] @ {to:0.000}"))}",
-            ct
-        );
-        return
-        [
-            .. answer["data"]!["result"]!
-                .AsArray()
-                .Select(series =>
-                    series!["values"]!
-                        .AsArray()
-                        .Select(sample =>
-                            (
-                                sample![0]!.GetValue<double>(),
-                                double.Parse(sample[1]!.GetValue<string>(), CultureInfo.InvariantCulture)
-                            )
-                        )
-                        .ToList()
-                ),
-        ];
-    }
-
     public async Task<JsonNode> GetAsync(string path, CancellationToken ct) =>
         JsonNode.Parse(await _http.GetStringAsync(path, ct))!;
 
