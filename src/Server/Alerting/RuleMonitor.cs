@@ -1,5 +1,6 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
@@ -250,8 +251,14 @@ internal sealed class RuleMonitor : BackgroundService
             var cluster = GetOrAdd(analysis.Snapshot.Cluster);
             watched.Add(analysis.Snapshot.Cluster);
             var isComplete =
-                analysis.Snapshot is
-                { PolledOnce: true, SwitchesAttempted: true, DisksAttempted: true, ServicesAttempted: true };
+                analysis.Snapshot
+                    is {
+                        PolledOnce: true,
+                        SwitchesAttempted: true,
+                        DisksAttempted: true,
+                        ServicesAttempted: true
+                    } snapshot
+                && (snapshot.LastHostChunks is not null || snapshot.At - snapshot.BeganAt >= HostChunks.ScanInterval);
             var result = cluster.Evaluate(analysis, sample, wall, isComplete);
             publication.Publish(result, isPreview: false);
             alerts.AddRange(cluster.Shown);

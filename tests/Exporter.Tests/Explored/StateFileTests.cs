@@ -109,6 +109,27 @@ public sealed class StateFileTests : IDisposable
         static bool IsBlobnodeDown(string alert) => alert.StartsWith("BlobnodeDown", StringComparison.Ordinal);
     }
 
+    /// <summary>The normal disks are listed with long pauses, so they are known later than all other sources.</summary>
+    [Fact]
+    public void ARestartKeepsThePendingTimeOfATicketThatNeedsTheNormalDisks()
+    {
+        SimulatorCommands.Execute(_cluster, "disk 7 repaired");
+        using (var first = Start(""))
+        {
+            Advance(first, 120);
+        }
+        foreach (var member in _cluster.Members)
+        {
+            _cluster.SetFaults(member.Id, new() { Delay = TimeSpan.FromSeconds(0.5) });
+        }
+        var restart = _clock.GetUtcNow();
+
+        using var second = Start("");
+        Advance(second, 180);
+
+        Assert.InRange(second.Alerts!["DiskNotReplaced 7"].Since!.Value, restart.AddMinutes(-3), restart);
+    }
+
     /// <summary>Version 1.4.0 had one DiskHung for all disks, and saved no verdict of a disk.</summary>
     [Fact]
     public void DiskHungOfAnOlderVersionKeepsFiringThroughAnUpgrade()
