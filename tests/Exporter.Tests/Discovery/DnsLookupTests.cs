@@ -158,7 +158,7 @@ public sealed class DnsLookupTests : IDisposable
         _dns.SetAddresses("cm.local", 60, "10.0.1.2");
         _hosts["cm"] = [.. Enumerable.Range(1, 65).Select(i => $"10.0.0.{i}")];
         var answer = await ResolveAsync("dns+http://cm:9998", "svc.local", "local");
-        Assert.Equal("\"cm.svc.local\" stands for more than 64 members", answer.Failure);
+        Assert.Equal("\"cm.svc.local\" has 65 addresses; the limit is 64", answer.Failure);
         var system = await ResolveAsync("dns+http://cm:9998", "nowhere.local");
         Assert.Equal("\"cm\" stands for more than 64 members", system.Failure);
     }

@@ -59,6 +59,22 @@ public sealed class FaultFileTests
     }
 
     [Fact]
+    public async Task ADiskThatRecoveredDuringAShortStopIsNotCalledHung()
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(90, "io 5 hung");
+
+        await recorded.RestartAsync(600, "io 5 none; process 2 slow");
+
+        for (var second = 0; second < 120; second++)
+        {
+            recorded.Polled.Run(1);
+            Assert.False(recorded.Polled.Analysis.Diagnosis.Holds(ConditionKind.DiskHung));
+            Assert.DoesNotContain(recorded.Polled.Analysis.Paging.Open, page => page.HasVote);
+        }
+    }
+
+    [Fact]
     public async Task ADiskThatWasHungLongAgoPagesWhenItIsBroken()
     {
         using var recorded = new RecordedCluster();

@@ -26,6 +26,7 @@ public sealed class DiskHealths
             select new UnhealthyDisk(new(disk.Id, host.Url, disk.Path, host.Idc, "", false), DiskHealth.Failed);
         var measured = (
             from entry in FindMeasured(DiskHealthRules.MayBeUnhealthy)
+            where !IsStoredHang(entry.Io)
             let health = DiskHealthRules.Decide(entry.Io, FindPeers(entry.Disk), snapshot.DiskIo.IsFinal)
             where health < DiskHealth.Ok
             let disk = new DiskReading(entry.Disk.Id, entry.Host.Host, entry.Disk.Path, entry.Host.Idc, "", false)
@@ -52,8 +53,14 @@ public sealed class DiskHealths
     public bool MayHaveMissedHang =>
         _snapshot.Hosts.All.IsEmpty
         || _snapshot.Hosts.All.Any(host => host.IsBlobnode && !_snapshot.DiskIo.ByHost.ContainsKey(host.Url))
+        || FindMeasured(IsStoredHang).Any()
         || FindMeasured(io => !DiskHealthRules.IsHung(io) && io.Stalls.Any(stall => stall.Since == io.FirstReadAt))
             .Any();
+
+    /// <summary>A hang that an earlier process saved may be over. It counts once this process has measured it again, or
+    /// has failed to.</summary>
+    private bool IsStoredHang(DiskIo io) =>
+        io.ReadAt < _snapshot.BeganAt && io.ReadFailure is null && DiskHealthRules.IsHung(io);
 
     private Dictionary<int, IoWindow> FindMedians() =>
         FindMeasured(io => io.Last is not null)
