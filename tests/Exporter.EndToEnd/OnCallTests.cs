@@ -21,18 +21,17 @@ public sealed class OnCallTests
 
         var page = await Eventually.FindAsync(
             AlertChain.Patience,
-            "the page is shown",
+            "the page is shown within its incident, and its advice is not repeated",
             async stop =>
                 await http.GetStringAsync("/", stop) is var html
-                && html.Contains("<b>DiskBroken</b>", StringComparison.Ordinal)
+                && Regex.IsMatch(html, "(?s)<details data-key=\"explained\">(?:(?!</details>).)*<b>DiskBroken</b>")
+                && !html.Split("data-key=\"essentials\"")[0].Contains("Do not pull a disk", StringComparison.Ordinal)
                     ? html
                     : null,
             () => exporter,
             Ct
         );
 
-        Assert.Matches("(?s)<details data-key=\"explained\">(?:(?!</details>).)*<b>DiskBroken</b>", page);
-        Assert.DoesNotContain("Do not pull a disk", page.Split("data-key=\"essentials\"")[0], StringComparison.Ordinal);
         Assert.Matches($"disk show 5 --watch [^<]* --exporter=http://{address}<", page);
         Assert.Matches(
             $"clustermgr_command_info.* --exporter=http://{address}\"",
