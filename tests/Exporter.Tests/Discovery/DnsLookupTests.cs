@@ -160,7 +160,7 @@ public sealed class DnsLookupTests : IDisposable
         var answer = await ResolveAsync("dns+http://cm:9998", "svc.local", "local");
         Assert.Equal("\"cm.svc.local\" has 65 addresses; the limit is 64", answer.Failure);
         var system = await ResolveAsync("dns+http://cm:9998", "nowhere.local");
-        Assert.Equal("\"cm\" stands for more than 64 members", system.Failure);
+        Assert.Equal("\"cm\" has 65 addresses; the limit is 64", system.Failure);
     }
 
     [Fact]
