@@ -120,6 +120,7 @@ internal sealed class AdminCliFixture : IDisposable
                 Output = output,
                 Error = error,
                 EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = null,
             },
             TestContext.Current.CancellationToken
         );

@@ -10,7 +10,10 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Web;
 
-/// <summary>The running command handles signals; the web server must not react to them.</summary>
+/// <summary>The running command handles signals; the web server must not react to them. Runs alone, because the
+/// signal also reaches the hosts of other tests in this process.</summary>
+[Collection(nameof(SignalTests))]
+[CollectionDefinition(nameof(SignalTests), DisableParallelization = true)]
 public sealed class SignalTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
