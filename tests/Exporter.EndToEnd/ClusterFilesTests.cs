@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Adds, changes and removes the files named by cluster_files while the exporter runs.</summary>
+[Collection(nameof(ThousandClusters))]
 public sealed class ClusterFilesTests
 {
     private const int Many = 1000;

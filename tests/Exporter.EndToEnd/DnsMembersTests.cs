@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Tests members that are discovered through DNS, with records that change while the exporter runs.</summary>
+[Collection(nameof(ThousandClusters))]
 public sealed class DnsMembersTests
 {
     private const int Many = 1000;
