@@ -10,17 +10,19 @@ public sealed class RestartedExporterTests
     /// pages must still fire. See Limits in deploy-reference.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
+        "a-host-is-dead-and-for-a-while-no-client-can-write",
         "a-listed-access-service-dies",
         "a-partitioned-member-is-stopped-for-over-an-hour",
         "a-power-cut",
         "a-power-cut-beside-a-canary",
         "a-proxy-dies-and-then-a-disk-hangs",
+        "a-proxy-dies-and-then-another-idc",
         "a-proxy-dies-and-then-the-quorum-is-lost",
         "a-proxy-hangs",
         "an-access-service-reaches-no-blobnode",
         "an-exporter-restarts-while-an-idc-is-dark",
         "clients-cannot-write-soon-after-a-lost-leader",
-        "the-access-service-is-dead-beside-a-read-only-member",
+        PagesClientsByChance,
         "the-quorum-is-lost-and-then-a-proxy-dies",
         "the-scheduler-that-leads-hangs",
         "writes-fail-soon-after-a-disk-paged-as-hung",
@@ -42,6 +44,10 @@ public sealed class RestartedExporterTests
 
     /// <summary>A new process has never heard the slow leader, so QuorumDown replaces MemberFault.</summary>
     private const string PagesUnderAnotherName = "a-follower-is-replaced-while-the-leader-answers-too-slowly";
+
+    /// <summary>Only some writes fail, so chance decides when the canary adds the page about requests to
+    /// MemberFault.</summary>
+    private const string PagesClientsByChance = "the-access-service-is-dead-beside-a-read-only-member";
 
     /// <summary>Caches simulations, because both tests use the same restart times for an incident with only one
     /// alert.</summary>
@@ -142,6 +148,7 @@ public sealed class RestartedExporterTests
         Assert.All(
             whole.Firings.Where(page =>
                 page.Severity is "page" or "critical"
+                && !(name == PagesClientsByChance && page.GetLabel("subject") == "requests")
                 // Each restart pauses a delay, which can move a late page beyond the end of the incident.
                 && page.From + TimeSpan.FromMinutes(2) <= whole.Firings.Max(firing => firing.To)
                 && !whole.Firings.Any(cause =>
