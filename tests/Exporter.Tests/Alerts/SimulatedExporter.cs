@@ -178,19 +178,7 @@ internal sealed class SimulatedExporter
     private (ClusterRegistry, PeerDiscovery) Start(params ImmutableArray<SavedFaults> saved)
     {
         var log = new LoggerConfiguration().CreateLogger();
-        var registry = new ClusterRegistry(
-            _ => new RequestRecorder(_members())
-            {
-                IsRecording = false,
-                Intercept = (request, _) =>
-                    request.RequestUri!.Authority == Unreachable
-                        ? throw new HttpRequestException("", new SocketException((int)SocketError.HostUnreachable))
-                        : null,
-            },
-            _clock,
-            log,
-            canaryTransport: _ => _cleanup.Wrap(_members())
-        )
+        var registry = new ClusterRegistry(_ => Connect(), _clock, log, canaryTransport: _ => _cleanup.Wrap(Connect()))
         {
             Restored = saved,
         };
@@ -205,4 +193,14 @@ internal sealed class SimulatedExporter
         _ = registry.ApplyAsync(peers.Expand(_current));
         return (registry, peers);
     }
+
+    private RequestRecorder Connect() =>
+        new(_members())
+        {
+            IsRecording = false,
+            Intercept = (request, _) =>
+                request.RequestUri!.Authority == Unreachable
+                    ? throw new HttpRequestException("", new SocketException((int)SocketError.HostUnreachable))
+                    : null,
+        };
 }
