@@ -57,12 +57,7 @@ public sealed class CompactRulesTests
     [InlineData("3:00 exporters restart", "", 7)]
     public void ATestPageFiresOnceAndEndsByItself(string steps, string settings, int until)
     {
-        var input = Play(
-            12,
-            steps,
-            settings,
-            run => run.At("2:00", () => run.Watchers[0].Registry.Clusters.Single().RaiseTestPage("0a1b"))
-        );
+        var input = Play(12, $"2:00 exporter 1 test-page; {steps}", settings);
 
         Assert.All(
             [Matrix.Compact, Matrix.Rules],

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// needs.</summary>
 public sealed partial class CoverageTests
 {
-    /// <summary>Alerts that no incident raises. CompactRulesTests raises the test page.</summary>
+    /// <summary>Alerts that report no fault, and so have no threshold.</summary>
     private static readonly string[] WithoutLimit = [Rules.Watchdog, "TestPage"];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -16,7 +16,7 @@ public sealed partial class CoverageTests
 
         Assert.Equal(
             alerts,
-            Incidents.All.SelectMany(incident => incident.Raises).Distinct().Order(StringComparer.Ordinal)
+            Incidents.All.SelectMany(incident => incident.Raises).Except(WithoutLimit).Order(StringComparer.Ordinal)
         );
         Assert.Equal(
             alerts,
