@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Tests the cluster list of the status page with a thousand clusters.</summary>
+[Collection(nameof(ThousandClusters))]
 public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixture thousand, Chromium chromium)
     : IClassFixture<StatusPageListTests.ThousandClusterFixture>
 {
