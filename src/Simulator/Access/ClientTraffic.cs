@@ -77,7 +77,7 @@ internal sealed class ClientTraffic(SimulationState state)
         var api = state.Options.Version < ServerVersion.V350 ? "blobnode.shard" : "blobnode.shard.put";
         foreach (
             var disk in disks.Where(disk =>
-                PerSecond > 0 && disk is { Status: SimulatedDiskStatus.Normal, Readonly: false }
+                PerSecond > 0 && disk is { Status: SimulatedDiskStatus.Normal, Readonly: false } && !NeverResponds(disk)
             )
         )
         {
@@ -95,6 +95,10 @@ internal sealed class ClientTraffic(SimulationState state)
         }
         return counters.Format();
     }
+
+    /// <summary>In v3.5, writes wait for hung metadata without limit, so no response is counted.</summary>
+    private bool NeverResponds(Disk disk) =>
+        disk.Device.Fault == DiskFault.Stuck && state.Options.Version is ServerVersion.V350 or ServerVersion.V35;
 
     private Counters Find(string host) => _processes.GetValueOrDefault(host) ?? (_processes[host] = new(state.Now));
 

@@ -20,7 +20,7 @@ public enum DiskFault
     /// <summary>The file system fails every write, with an error that CubeFS does not count as a broken disk.</summary>
     Damaged,
 
-    /// <summary>The metadata hangs: writes are refused before they reach an IO pool.</summary>
+    /// <summary>The metadata hangs: no write succeeds, and none is in flight in an IO pool.</summary>
     Stuck,
 }
 

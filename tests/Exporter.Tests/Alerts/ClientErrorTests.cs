@@ -82,6 +82,18 @@ public sealed class ClientErrorTests
         Assert.Equal(title, Assert.Single(Analyze($"0:00 traffic 10; 1:00 {fault}").Incidents).Title);
 
     [Fact]
+    public void ClientsThatFailOnHungMetadataPageAlthoughV35CountsNoShardError()
+    {
+        var analysis = Analyze(
+            "0:00 traffic 10; 1:00 io 1 stuck; 1:00 io 2 stuck; 1:00 io 16 stuck; 1:00 io 17 stuck",
+            ServerVersion.V35
+        );
+
+        Assert.Empty(analysis.Storage.FailingShards);
+        Assert.Equal(PageKind.SomeClientsFail, Assert.Single(analysis.Paging.Open).Key.Kind);
+    }
+
+    [Fact]
     public void OversizedObjectsAndTheLimiterOfV350AreNoFailures()
     {
         var analysis = Analyze("0:00 traffic 10; 0:00 access careless on", ServerVersion.V350);

@@ -49,6 +49,20 @@ public sealed class VersionTests : SimulatedPolling
         Assert.Equal(OldAddress, Assert.Single(Analysis.Storage.FailingShards).Host.Url);
     }
 
+    [Theory]
+    [InlineData(ServerVersion.V350, false)]
+    [InlineData(ServerVersion.V35, false)]
+    [InlineData(ServerVersion.Master, true)]
+    [InlineData(ServerVersion.Master2026, true)]
+    public void HungMetadataIsNamedOnlyIfTheBlobnodeRefusesWrites(ServerVersion version, bool isNamed)
+    {
+        Start(new() { Version = version });
+
+        Play("traffic 10; io 5 stuck", seconds: 150);
+
+        Assert.Equal(isNamed ? [OldAddress] : [], Analysis.Storage.FailingShards.Select(shards => shards.Host.Url));
+    }
+
     [Fact]
     public void ABlobnodeThatMovedLeavesNoDeadHostAndNoLostUnit()
     {
