@@ -7,14 +7,13 @@ namespace ClustermgrExporter.Tests.Alerts;
 public sealed class FailingClientsTests
 {
     private const string Waves = "2:00+1:00*12 failures 100; 2:20+1:00*12 failures 0";
+    private const string WavesOfOneService =
+        "2:00+1:00*8 process ACCESS stranded z1; 2:20+1:00*8 process ACCESS none z1";
 
     /// <param name="expected">Each page as its name, its subject, and the minute before which it must open.</param>
     [Theory]
     [InlineData(Waves, "SomeClientsFail requests 5")]
-    [InlineData(
-        "2:00+1:00*8 process ACCESS stranded z1; 2:20+1:00*8 process ACCESS none z1",
-        "SomeClientsFail requests through 10.4.1.1:9500 5"
-    )]
+    [InlineData(WavesOfOneService, "SomeClientsFail requests through 10.4.1.1:9500 5")]
     [InlineData(
         "2:00 process ACCESS stranded z1; 2:35+0:40*14 service ACCESS off z1; 2:37+0:40*14 service ACCESS on z1",
         "SomeClientsFail requests through 10.4.1.1:9500 4, SomeClientsFail requests 14"
@@ -77,6 +76,19 @@ public sealed class FailingClientsTests
                     $"{at}: {analysis.Evaluated().Verdict.Text}"
                 )
         );
+
+    [Theory]
+    [InlineData(Waves, "Follow the runbook")]
+    [InlineData(WavesOfOneService, "Restore connectivity")]
+    public void APageAsksForActionBetweenTwoWaves(string steps, string expected)
+    {
+        HashSet<string> advice = [];
+
+        Watch(8, steps, (_, analysis) => advice.UnionWith(analysis.Paging.Open.Select(page => page.Advice)));
+
+        Assert.NotEmpty(advice);
+        Assert.All(advice, text => Assert.StartsWith(expected, text, StringComparison.Ordinal));
+    }
 
     [Theory]
     [InlineData("2:00 hang 3", "", "MemberFault")]

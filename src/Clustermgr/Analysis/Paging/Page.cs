@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 
 namespace Clustermgr.Analysis.Paging;
@@ -41,6 +42,10 @@ public sealed record Page(
     /// until its fault is seen again. If it is still firing, the rules hold it.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public bool HasVote => WasSeen && !IsUnknown;
+
+    internal bool IsAboutRequests =>
+        Conditions.Contains(ConditionKind.WriteRequestsFail.Name)
+        || Conditions.Contains(ConditionKind.ReadRequestsFail.Name);
 
     /// <summary>Whether this process has seen the fault.</summary>
     internal bool WasSeen { get; init; }

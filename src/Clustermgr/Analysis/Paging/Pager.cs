@@ -13,6 +13,9 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
 
+    private const string MayReturn =
+        "Follow the runbook until the page resolves. The fault is not seen right now, but requests can fail in waves.";
+
     /// <summary>A fault that returns within this time is flapping.</summary>
     private static readonly TimeSpan FlapWindow = TimeSpan.FromMinutes(5);
 
@@ -35,7 +38,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
         List<Page> pages =
         [
             .. before.Open.Select(page =>
-                present.Contains(page.Key) ? Update(page, present[page.Key]) : Release(page, standsIn)
+                present.Contains(page.Key) ? Update(page, present[page.Key]) : Release(page, standsIn, incidents)
             ),
         ];
         foreach (var same in present.Where(same => !before.IsOpen(same.Key)).OrderBy(same => same.Key.IsAboutImpact))
@@ -178,7 +181,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
     }
 
     /// <summary>Updates a page whose fault is not found any more.</summary>
-    private Page Release(Page page, bool standsIn)
+    private Page Release(Page page, bool standsIn, ImmutableArray<Incident> incidents)
     {
         if (!_evidence.CanSee(page))
         {
@@ -188,13 +191,17 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
         var isInRepair = analysis
             .Snapshot.Disks.ByHost[page.Key.Host]
             .Any(disk => disk.IsUnderWay && $"{disk.Disk.Id}" == page.Key.Disk);
+
+        // A pause between two waves of failed requests looks like their end, so their page gives no all-clear.
+        var lasting = page.IsAboutRequests ? incidents.FirstOrDefault(incident => incident.Cause == page.Cause) : null;
         return page with
         {
             Advice =
                 isWaiting ? "The fault is no longer seen, but clients have not recovered yet."
                 : isInRepair ? "The disk is being repaired. Do not pull it before it is empty."
+                : page.IsAboutRequests ? lasting?.Advise([]) ?? MayReturn
                 : "This needs no immediate action any more. The page resolves unless the fault returns.",
-            Remediation = [],
+            Remediation = lasting?.Remediation ?? [],
             IsUnknown = false,
             ClearSince = isWaiting ? null : page.ClearSince ?? _now,
         };
