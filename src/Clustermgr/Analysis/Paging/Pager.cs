@@ -192,7 +192,7 @@ internal sealed class Pager(ConditionAnalysis analysis, PageList before)
             .Snapshot.Disks.ByHost[page.Key.Host]
             .Any(disk => disk.IsUnderWay && $"{disk.Disk.Id}" == page.Key.Disk);
 
-        // A pause between two waves of failed requests looks like their end, so their page gives no all-clear.
+        // A pause between two waves of failed requests looks like their end, so their page still asks for action.
         var lasting = page.IsAboutRequests ? incidents.FirstOrDefault(incident => incident.Cause == page.Cause) : null;
         return page with
         {
