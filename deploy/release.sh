@@ -19,6 +19,9 @@ mkdir -p "$out"
 
 step() { printf '== %s (after %d:%02d)\n' "$*" $((SECONDS / 60)) $((SECONDS % 60)); }
 
+step "packages, checked against the lock files"
+dotnet restore src/Exporter --locked-mode -v quiet
+
 for machine in x64 arm64; do
   step "program for linux-$machine"
   dotnet publish src/Exporter -c Release -r "linux-$machine" -o "$work/$machine" -p:RunAnalyzers=false -v quiet --nologo

@@ -101,6 +101,8 @@ calculate() (
   "$@"
 )
 
+can_install() { [ "$(id -u)" -eq 0 ] && command -v apt-get >/dev/null; }
+
 # Installs the Debian package of each missing program or file. Services that the packages start are left running.
 #   install_programs PROGRAM_OR_FILE=PACKAGE…
 install_programs() {
@@ -110,11 +112,20 @@ install_programs() {
     command -v "${entry%%=*}" >/dev/null || [ -e "${entry%%=*}" ] || missing+=("${entry#*=}")
   done
   [ ${#missing[@]} -eq 0 ] && return
-  if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null; then
+  if ! can_install; then
     echo "install these packages and run again: ${missing[*]} (on Debian, as root: apt-get install ${missing[*]})" >&2
     return 1
   fi
   apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "${missing[@]}" >/dev/null
+}
+
+# Like install_programs. But without root or apt, and outside CI, the tests that lack a program are skipped.
+install_or_skip() {
+  install_programs "$@" && return
+  if can_install || [ -n "${CI:-}" ]; then return 1; fi
+  unset CLUSTERMGR_TEST_PROGRAMS
+  echo "the tests that need these packages are skipped"
+  return 77
 }
 
 # Installs the npm packages of each directory, unless they are newer than its lock file.

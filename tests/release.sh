@@ -10,14 +10,7 @@ cd "$(dirname "$0")/.."
 pages=$logs/pages
 mkdir "$pages"
 
-# Checks that the NuGet lock files are current. Each runtime identifier has separate ones, which only its restore updates.
 lock_files() {
-  local machine
-  for machine in linux-x64 linux-arm64; do
-    CI=true dotnet restore src/Exporter -p:RuntimeIdentifier=$machine -v quiet && continue
-    echo "update them: dotnet restore src/Exporter -p:RuntimeIdentifier=$machine --force-evaluate"
-    return 1
-  done
   CI=true dotnet restore Exporter.sln -v quiet && return
   echo "update them: dotnet restore Exporter.sln --force-evaluate"
   return 1

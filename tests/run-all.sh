@@ -17,9 +17,6 @@ case $kind in
 esac
 . tests/checks.sh
 
-# The Native AOT analyzers take a third of the build time. tests/release.sh runs them when it builds the native binary.
-export EnableAotAnalyzer=false EnableTrimAnalyzer=false EnableSingleFileAnalyzer=false
-
 # Check formatting in the background: projects are built one at a time, which leaves a core free.
 start formatting check_format
 if [ "$kind" = quick ]; then
@@ -29,7 +26,8 @@ if [ "$kind" = quick ]; then
   start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -namespace- ClustermgrExporter.Tests.Alerts
 else
   start build "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal
-  check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager chromium=chromium || finish
+  check "programs that the tests use" install_or_skip promtool=prometheus amtool=prometheus-alertmanager chromium=chromium \
+    groff=groff-base curl=curl || finish
   check "build, with warnings as errors" await build || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
   start Exporter.Tests run_long_tests -trait- Run=release

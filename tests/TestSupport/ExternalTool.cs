@@ -62,7 +62,7 @@ public static class ExternalTool
     /// which install their programs.</summary>
     public static string Require(string program)
     {
-        var (path, reason) = (Find(program), $"{program} is not on the PATH; tests/release.sh installs it");
+        var (path, reason) = (Find(program), $"{program} is not on the PATH; the test scripts install it as root");
         Assert.SkipWhen(
             path is null && Environment.GetEnvironmentVariable("CLUSTERMGR_TEST_PROGRAMS") != "required",
             reason
