@@ -7,12 +7,14 @@ RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends clang z
 COPY . .
 RUN dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter
 # Older deployments start the program from /opt, so keep a link there.
-RUN mkdir -p artifacts/opt && ln -sf /usr/bin/clustermgr-exporter artifacts/opt/clustermgr-exporter
+RUN mkdir -p artifacts/opt artifacts/var-lib/clustermgr-exporter && ln -sf /usr/bin/clustermgr-exporter artifacts/opt/clustermgr-exporter
 
 # The final image has only the native binary and its libraries: no .NET, no shell, no package manager.
 FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
 COPY --from=build /source/artifacts/clustermgr-exporter/clustermgr-exporter /usr/bin/clustermgr-exporter
 COPY --from=build /source/artifacts/opt /opt/clustermgr-exporter
+# A new volume takes the owner of the directory that it is mounted on.
+COPY --from=build --chown=1654:1654 /source/artifacts/var-lib /var/lib
 # Use a numeric ID, because Kubernetes' runAsNonRoot cannot check a user name.
 USER 1654:1654
 ENV DOTNET_EnableDiagnostics=0

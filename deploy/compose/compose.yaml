@@ -4,6 +4,9 @@
 # For your own clusters: uncomment the other command of the service exporter, and edit exporter.yaml in this directory.
 name: clustermgr
 
+volumes:
+  state:
+
 services:
   exporter:
     build: ../..
@@ -12,7 +15,9 @@ services:
     # command: [--config.file=/etc/clustermgr-exporter/exporter.yaml]
     environment:
       CLUSTERMGR_EXPORTER_WEB_EXTERNAL_URL: http://127.0.0.1:19998/ # the base URL of links in alerts
+      CLUSTERMGR_EXPORTER_STORAGE_PATH: /var/lib/clustermgr-exporter
     volumes:
+      - state:/var/lib/clustermgr-exporter
       - ./exporter.yaml:/etc/clustermgr-exporter/exporter.yaml:ro
     ports: ["127.0.0.1:19998:19998"]
     read_only: true

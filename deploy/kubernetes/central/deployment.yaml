@@ -38,6 +38,7 @@ spec:
           image: clustermgr-exporter:1.6.0
           args:
             - --config.file=/etc/clustermgr-exporter/exporter.yaml
+            - --storage.path=/var/lib/clustermgr-exporter
             # Set the URL of your Ingress. Without it, links in alerts contain the pod's name, which browsers cannot resolve.
             # - --web.external-url=https://clustermgr.example.com/
           # The status page and alerts use these variables in the kubectl commands that they suggest.
@@ -72,6 +73,9 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: config, mountPath: /etc/clustermgr-exporter, readOnly: true }
+            - { name: state, mountPath: /var/lib/clustermgr-exporter }
       volumes:
+        - name: state
+          emptyDir: {}
         - name: config
           configMap: { name: clustermgr-exporter }

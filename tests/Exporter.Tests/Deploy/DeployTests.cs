@@ -3,9 +3,26 @@ namespace ClustermgrExporter.Tests.Deploy;
 /// <summary>Checks that the program accepts every configuration and command line in deploy/.</summary>
 public sealed partial class DeployTests
 {
+    private const string State = "/var/lib/clustermgr-exporter";
+
     private static readonly string RepositoryRoot = AlertFiles.InRepository("deploy");
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    /// <summary>Without a storage directory that its user owns, a container refuses the test page.</summary>
+    [Fact]
+    public void ContainersKeepTheirStateInADirectoryThatTheImageGivesToTheirUser()
+    {
+        var compose = Yaml("compose/compose.yaml").Map("services").Map("exporter");
+
+        Assert.Matches(
+            @"(?s)mkdir [^\n]* (\S+)/clustermgr-exporter .*--chown=(\S+) /source/\1 /var/lib\n.*USER \2",
+            AlertFiles.Text("Dockerfile")
+        );
+        Assert.Contains($"state:{State}", compose.Words("volumes"));
+        Assert.Equal(State, compose.Map("environment").Text("CLUSTERMGR_EXPORTER_STORAGE_PATH"));
+        Assert.Matches($"docker run[^`]*:{State} [^`]*--storage.path={State} ", AlertFiles.Text("docs/deploy.md"));
+    }
 
     [Theory]
     [InlineData("compose/exporter.yaml")]
@@ -29,7 +46,7 @@ public sealed partial class DeployTests
     {
         var container = (YamlMappingNode)Yaml(file).Map("spec").Map("template").Map("spec").List("containers").Single();
         var arguments = container.Words("args").ToList();
-        Assert.NotEmpty(arguments);
+        Assert.Contains($"--storage.path={State}", arguments);
         Assert.Equal("", CommandCalls.Complaint(string.Join(' ', arguments)));
         var env = container.List("env").Cast<YamlMappingNode>().ToList();
         Assert.Equal(["POD_NAME", "POD_NAMESPACE", "CONTAINER_NAME"], env.Select(variable => variable.Text("name")));
@@ -44,7 +61,7 @@ public sealed partial class DeployTests
         Assert.Equal("", CommandCalls.Complaint(string.Join(' ', exporter.Words("command"))));
         foreach (var (_, service) in services.Children)
         {
-            foreach (var volume in ((YamlMappingNode)service).Words("volumes"))
+            foreach (var volume in ((YamlMappingNode)service).Words("volumes").Except([$"state:{State}"]))
             {
                 var source = Path.Combine(RepositoryRoot, "compose", volume.Split(':')[0]);
                 Assert.True(Path.Exists(source), source);
