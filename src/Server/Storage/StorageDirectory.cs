@@ -29,7 +29,7 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
                     _lock is not null
                     || Try(
                         LockFile,
-                        "cannot be locked, so nothing is saved (is another exporter using it?)",
+                        "cannot be locked, so nothing is saved",
                         path => _lock = new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
                     )
                 );
@@ -58,6 +58,11 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
             file.ReadExactly(content = new byte[file.Length]);
         }
     }
+
+    /// <summary>Whether an exporter has ever kept its state in the directory.</summary>
+    public static bool WasUsed(string directory) => File.Exists(Path.Combine(directory, LockFile));
+
+    public DateTimeOffset GetWriteTime(string name) => File.GetLastWriteTimeUtc(Path.Combine(directory, name));
 
     public bool TryWrite(string name, byte[] content) =>
         Try(

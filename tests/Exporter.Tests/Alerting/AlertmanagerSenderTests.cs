@@ -14,6 +14,22 @@ public sealed class AlertmanagerSenderTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task FailureAtANewAddressIsCountedAndLoggedAfterTheOldAddressLeftDns()
+    {
+        await using var old = Server(() => RawServer.Response(200, ""));
+        var moved = new IPEndPoint(IPAddress.Parse("127.0.0.2"), old.Port);
+        await using var failing = Server(() => RawServer.Response(500, ""), new(), moved);
+        IPAddress[] addresses = [IPAddress.Loopback];
+        await using var sender = CreateSender(old.Port, () => addresses);
+        await EvaluateUntilAsync(sender, () => Counts.ContainsKey("ok") && sender.Idle.IsCompleted, Message("a"));
+
+        addresses = [moved.Address];
+        await EvaluateUntilAsync(sender, () => Counts.ContainsKey("http_error"), Message("a"), Message("b"));
+
+        Assert.Contains(_log.Lines, line => line.Contains("alerts do not reach", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task AlertsAreSentInBatchesOf64InThePrometheusFormat()
     {
         await using var server = Server(() => RawServer.Response(200, ""));

@@ -402,7 +402,7 @@ public sealed class SendingTests : IDisposable
         using var held = File.Create(Path.Combine(_folder.Path, "alerts.lock"));
         using var storage = new StorageDirectory(_folder.Path, _received.Log);
         Assert.False(new AlertStateFile(storage).IsWritable);
-        Assert.Contains("is another exporter using it?", Assert.Single(_log.Lines), StringComparison.Ordinal);
+        Assert.Contains("is being used by another process", Assert.Single(_log.Lines), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -35,6 +35,21 @@ public sealed class ServeFlagsTests
         return result.Options!;
     }
 
+    /// <summary>A dangling link in the place of the probe fails with an I/O error, as a read-only mount does.</summary>
+    [Theory]
+    [InlineData("alerts.lock", true)]
+    [InlineData("unrelated", false)]
+    public void AStorageDirectoryThatFailsIsAcceptedOnlyIfItWasInUse(string file, bool isAccepted)
+    {
+        using var state = new TempFolder();
+        state.Write(file, "");
+        File.CreateSymbolicLink($"{state.Path}/.probe-{Environment.ProcessId}", $"{state.Path}/none/none");
+
+        var result = Read([$"--storage.path={state.Path}", "--clustermgr.url=http://127.0.0.1:1"]);
+
+        Assert.Equal(isAccepted, !result.Errors.Any());
+    }
+
     [Fact]
     public void ServeFlagsHaveTheDocumentedDefaults()
     {

@@ -47,6 +47,7 @@ public sealed class FaultFileTests
     [InlineData("kill 3", "", false)]
     [InlineData("io 5 hung", "", false)]
     [InlineData("", "disk 5 repaired", true)]
+    [InlineData("", "disk 5 repaired", false)]
     public async Task APageNeedsNoNewDelayAfterAShortRestart(string fault, string meanwhile, bool isDated)
     {
         using var recorded = new RecordedCluster();

@@ -67,7 +67,10 @@ internal sealed class RecordedCluster : IDisposable
         {
             var faults = JsonNode.Parse(File.ReadAllText(Path.Combine(_state.Path, "faults.json")))!;
             Assert.True(faults["clusters"]![0]!.AsObject().Remove("savedAt"));
-            _state.Write("faults.json", faults.ToJsonString());
+            File.SetLastWriteTimeUtc(
+                _state.Write("faults.json", faults.ToJsonString()),
+                Now.AddSeconds(-seconds).UtcDateTime
+            );
         }
         Start();
     }

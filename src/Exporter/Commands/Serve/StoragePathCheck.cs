@@ -1,5 +1,6 @@
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Commands.Serve;
 
@@ -13,6 +14,11 @@ internal static class StoragePathCheck
         {
             File.WriteAllBytes(probe, []);
             File.Delete(probe);
+            return Path.GetFullPath(text);
+        }
+        catch (IOException) when (StorageDirectory.WasUsed(text))
+        {
+            // The flag is right, and the file system has failed. Monitoring goes on, and reports the problem.
             return Path.GetFullPath(text);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)

@@ -318,7 +318,10 @@ internal sealed class AlertmanagerSender(
     private void RecordResult(AlertDelivery delivery, int alerts)
     {
         UpdateQueueLength();
-        if (!delivery.Accepted && _recipients.Values.Any(recipient => recipient.IsAccepting))
+        if (
+            !delivery.Accepted
+            && _recipients.Values.Any(recipient => recipient is { IsListed: true, IsAccepting: true })
+        )
         {
             return;
         }

@@ -22,6 +22,8 @@ internal abstract class ClusterFile<T>(
 
     protected ClusterRegistry Registry => registry;
 
+    protected DateTimeOffset WrittenAt => storage.GetWriteTime(name);
+
     /// <exception cref="JsonException">The document cannot be used.</exception>
     protected abstract void Restore(T document);
 

@@ -19,7 +19,8 @@ internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry regist
     {
         Require(document.Version == Version, $"its version is not {Version}");
         Require(document.Clusters.All(cluster => cluster.IsPlausible), "it has an impossible value");
-        Registry.Restored = document.Clusters;
+        var writtenAt = WrittenAt;
+        Registry.Restored = [.. document.Clusters.Select(cluster => cluster with { FileTime = writtenAt })];
     }
 
     protected override FaultDocument Create() =>

@@ -36,6 +36,11 @@ internal sealed record SavedFaults(
 
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(3650);
 
+    /// <summary>Gives the age of a file without <see cref="SavedAt"/>. Such a file was written only when a fault
+    /// changed, so its pages may still be open however old it is.</summary>
+    [JsonIgnore]
+    public DateTimeOffset? FileTime { get; init; }
+
     /// <summary>False if a value would overflow a calculation, or names nothing.</summary>
     [JsonIgnore]
     public bool IsPlausible =>
@@ -91,7 +96,7 @@ internal sealed record SavedFaults(
     public ClusterAnalysis Restore(ClusterAnalysis start)
     {
         var oldest = start.Snapshot.At - MaxAge - SavedAtStep;
-        var isRecent = SavedAt >= oldest;
+        var isRecent = (SavedAt ?? FileTime) >= oldest;
         return new(
             start.Snapshot with
             {
