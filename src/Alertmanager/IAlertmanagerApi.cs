@@ -12,7 +12,10 @@ internal interface IAlertmanagerApi
     Task<HttpResponseMessage> GetActiveAlertsAsync(string filter, CancellationToken ct);
 
     [Get("/api/v2/alerts/groups")]
-    Task<HttpResponseMessage> GetGroupsAsync(string filter, CancellationToken ct);
+    Task<HttpResponseMessage> GetGroupsAsync(string? filter, CancellationToken ct);
+
+    [Get("/metrics")]
+    Task<HttpResponseMessage> GetMetricsAsync(CancellationToken ct);
 
     [Get("/api/v2/status")]
     Task<HttpResponseMessage> GetStatusAsync(CancellationToken ct);

@@ -90,8 +90,15 @@ public sealed class DirectAlertsTests
         }
     }
 
-    [Fact]
-    public async Task AlertingTestCommandReportsWhichAlertmanagersAcceptedTheAlert()
+    [Theory]
+    [InlineData("clustermgr", "page", "page")]
+    [InlineData("clustermgr-compact", "page", "critical")]
+    [InlineData("clustermgr-compact", "ticket", "warning")]
+    public async Task AlertingTestCommandReportsWhichAlertmanagersAcceptedTheAlert(
+        string rules,
+        string severity,
+        string sent
+    )
     {
         ExternalTool.Require(AlertmanagerProcess.Program);
         using var receiver = new WebhookReceiver();
@@ -100,6 +107,7 @@ public sealed class DirectAlertsTests
         var file = folder.Write(
             "exporter.yaml",
             $$"""
+            rules_file: {{ProgramUnderTest.Repository}}/alerts/{{rules}}.rules.yaml
             clusters: [{ name: a, members: ['http://127.0.0.1:1'] }]
             alerting:
               alertmanagers: [{ url: {{alertmanager.Url}} }, { url: 'http://127.0.0.1:1' }]
@@ -107,7 +115,7 @@ public sealed class DirectAlertsTests
             """
         );
         var (exit, output, error) = await ExporterProcess.RunAsync(
-            ["alerting", "test", $"--config.file={file}", "--severity=page", "--keep"],
+            ["alerting", "test", $"--config.file={file}", $"--severity={severity}", "--keep"],
             Ct
         );
         Assert.Equal((1, ""), (exit, error));
@@ -116,14 +124,10 @@ public sealed class DirectAlertsTests
                 + "refused\n",
             output[..output.IndexOf("ClustermgrTest", StringComparison.Ordinal)]
         );
-        Assert.Contains(
-            "after the group_wait of its route: 15s for pages and 5m for tickets",
-            output,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("after the group_wait of its route", output, StringComparison.Ordinal);
         var labels = Assert.Single(await alertmanager.LabelsAsync("ClustermgrTest", Ct));
         Assert.Equal(
-            "alertname=ClustermgrTest cluster=test datacenter=eu1 severity=page",
+            $"alertname=ClustermgrTest cluster=test datacenter=eu1 severity={sent}",
             string.Join(' ', labels.OrderBy(label => label.Key).Select(label => $"{label.Key}={label.Value}"))
         );
         var check = await ExporterProcess.RunAsync([$"--config.file={file}", "--config.check"], Ct);

@@ -193,6 +193,111 @@ public sealed class DoctorTests
         Assert.Contains("No check failed. Not checked: label-limit", output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task DoctorFailsAnExporterWhoseLastReloadFailed()
+    {
+        await using var cluster = LocalCluster.Start();
+        using var folder = new TempFolder();
+        var file = folder.Write("exporter.yaml", cluster.Config);
+        await using var exporter = await ExporterProcess.StartAsync(
+            [$"--config.file={file}", "--web.enable-lifecycle"],
+            Ct
+        );
+        await AssertFailsAsync("", [.. cluster.Flags, $"--exporter={exporter.Root}"]);
+
+        folder.Write("exporter.yaml", "clusters: [");
+        using var reload = await exporter.SendAsync(HttpMethod.Post, "/-/reload", Ct);
+
+        await AssertFailsAsync("exporter", [.. cluster.Flags, $"--exporter={exporter.Root}"]);
+    }
+
+    [Theory]
+    [InlineData("names")]
+    [InlineData("replicas")]
+    public async Task DoctorFailsTwoClustersWithOneNameAndTwoReplicasAtOneAddress(string link)
+    {
+        AlertChain.Need();
+        await using var site = new Site();
+        var cluster = site.Keep(LocalCluster.Start());
+        var other = link == "names" ? site.Keep(LocalCluster.Start()) : cluster;
+        var first = site.Keep(await ExporterProcess.StartAsync([.. cluster.Flags], Ct));
+        var second = site.Keep(await ExporterProcess.StartAsync([.. other.Flags], Ct));
+        var scrapes = 0;
+        var balancer = site.Keep(
+            await LoopbackServer.StartAsync(
+                context =>
+                {
+                    context.Response.Redirect($"{(link == "names" || scrapes++ % 2 == 0 ? second : first).Metrics}");
+                    return Task.CompletedTask;
+                },
+                Ct
+            )
+        );
+        var prometheus = await site.StartServerAsync(
+            $"rule_files: [{Site.CompactRules}]\n{Attach(await site.StartAlertmanagerAsync())}"
+                + Site.Scrape("", first)
+                    .Replace("targets: [", $"targets: ['{balancer.Root.Authority}', ", StringComparison.Ordinal)
+        );
+
+        await AssertFailsAsync(link, [.. cluster.Flags, $"--exporter={first.Root}", $"--prometheus={prometheus}"]);
+    }
+
+    [Fact]
+    public async Task TheRouteThatDoctorPrintsEndsItsWarningAboutGrouping()
+    {
+        AlertChain.Need();
+        await using var cluster = LocalCluster.Start();
+
+        var route = Regex.Match(await RunAsync(""), @"warning grouping .*\n.*?(\{.*\})");
+
+        Assert.True(route.Success);
+        Assert.DoesNotContain("grouping", await RunAsync(route.Groups[1].Value), StringComparison.Ordinal);
+
+        async Task<string> RunAsync(string child)
+        {
+            await using var server = await AlertmanagerProcess.StartAsync(
+                $$"""
+                route: { receiver: pager, group_by: [namespace], routes: [{{child}}] }
+                receivers: [{ name: pager, webhook_configs: [{ url: 'http://127.0.0.1:1' }] }]
+                """,
+                Ct
+            );
+            string[] arguments = ["doctor", .. cluster.Flags, "--exporter=none", $"--alertmanager={server.Url}"];
+            return (await ExporterProcess.RunAsync(arguments, Ct)).Output;
+        }
+    }
+
+    [Theory]
+    [InlineData("doctor", "prometheus")]
+    [InlineData("doctor", "alertmanager")]
+    [InlineData("test-page", "rule-engine")]
+    public async Task AServerThatAsksForATenantGetsItFromTheAdvisedFlag(string command, string server)
+    {
+        string? tenant = null;
+        await using var mimir = await LoopbackServer.StartAsync(
+            async context =>
+            {
+                tenant = context.Request.Headers["X-Scope-OrgID"];
+                context.Response.StatusCode = 401;
+                await context.Response.Body.WriteAsync("no org id"u8.ToArray());
+            },
+            Ct
+        );
+        string[] arguments =
+        [
+            command,
+            "--clustermgr.url=http://127.0.0.1:1",
+            "--exporter=http://127.0.0.1:1",
+            $"--{server}={mimir.Root}",
+        ];
+
+        var refused = await ExporterProcess.RunAsync(arguments, Ct);
+        await ExporterProcess.RunAsync([.. arguments, $"--{server}.org-id=storage"], Ct);
+
+        Assert.Contains($"give --{server}.org-id=TENANT", refused.Output, StringComparison.Ordinal);
+        Assert.Equal("storage", tenant);
+    }
+
     internal static string Attach(AlertmanagerProcess alertmanager) =>
         $"alerting: {{ alertmanagers: [{{ static_configs: [{{ targets: ['{alertmanager.Url.Authority}'] }}] }}] }}\n";
 

@@ -34,10 +34,9 @@ public sealed class StatusTests
             output,
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            "  note       node 3 (raft 127.0.0.1:10112) was not polled: the leader's list has only its raft address; name it ",
-            output,
-            StringComparison.Ordinal
+        Assert.Matches(
+            @"  note       node 3 \(raft 127.0.0.1:\d+\) was not polled: the leader's list has only its raft address",
+            output
         );
     }
 
@@ -110,6 +109,44 @@ public sealed class StatusTests
         using var asked = await member.AcceptSocketAsync(Ct).AsTask().WaitAsync(ExporterProcess.Patience, Ct);
 
         Assert.False(waiting.Poll(0, SelectMode.SelectRead), "it had given up on the exporter");
+    }
+
+    [Fact]
+    public async Task StatusTakesFromTheExporterWhichSeveritiesPage()
+    {
+        await using var cluster = Started();
+        using var folder = new TempFolder();
+        folder.Write(
+            "rules.yaml",
+            "groups: [{ name: own, rules: [{ alert: ClustermgrNoLeader, expr: clustermgr_up, labels: { severity: p1 } }] }]"
+        );
+        var file = folder.Write("exporter.yaml", $"{cluster.Config}rules_file: rules.yaml\npage_severities: [p1]");
+        await using var exporter = await ExporterProcess.StartAsync([$"--config.file={file}"], Ct);
+        await Eventually.HoldsAsync(
+            ExporterProcess.Patience,
+            "the page fires",
+            async stop => (await exporter.TextAsync("/api/v1/alerts", stop)).Contains("p1", StringComparison.Ordinal),
+            () => exporter,
+            Ct
+        );
+
+        var result = await ExporterProcess.RunAsync(["status", $"--exporter={exporter.Root}", "--fail-on=page"], Ct);
+
+        Assert.Equal(1, result.Exit);
+    }
+
+    [Fact]
+    public async Task StatusSaysThatTheExporterRequiresALogin()
+    {
+        await using var cluster = Started();
+        await using var exporter = await LoopbackServer.StartAsync(
+            context => Task.FromResult(context.Response.StatusCode = 401),
+            Ct
+        );
+
+        var result = await ExporterProcess.RunAsync(["status", .. cluster.Flags, $"--exporter={exporter.Root}"], Ct);
+
+        Assert.Contains("requires a valid login", result.Output, StringComparison.Ordinal);
     }
 
     private static Task WaitForOutputAsync(ChildProcess child, string text) =>

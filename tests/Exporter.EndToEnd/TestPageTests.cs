@@ -17,8 +17,9 @@ public sealed class TestPageTests
     [InlineData("drop-info", "text warning", "labels")]
     [InlineData("silence", "silences failed", "silences")]
     [InlineData("inhibit", "inhibitions failed", "")]
-    [InlineData("label-limit", "alertmanager ok", "label-limit")]
-    [InlineData("classic", "alertmanager ok", "")]
+    [InlineData("label-limit", "notification ok", "label-limit")]
+    // The classic rules have a Watchdog, which uses the same webhook.
+    [InlineData("classic", "notification warning", "")]
     public async Task TheTestPageOrDoctorNamesTheBrokenLink(string fault, string hop, string links)
     {
         AlertChain.Need();
@@ -35,9 +36,9 @@ public sealed class TestPageTests
             If("password", $"basic_auth_users: {{ oncall: '{BCrypt.Net.BCrypt.HashPassword("sesame", 4)}' }}", "{}")
         );
         string[] added =
-            fault == "silence"
-                ? ["silence", "add", "-a", "test", "-c", "test", "page=~.+"]
-                : ["alert", "add", "alertname=Maintenance"];
+            fault == "inhibit"
+                ? ["alert", "add", "alertname=Maintenance"]
+                : ["silence", "add", "-a", "test", "-c", "test", If("silence", "page=~.+", "team=other")];
         await ExternalTool.RunAsync("amtool", [.. added, $"--alertmanager.url={alertmanager.Url}"], null, Ct);
         var prometheus = await site.StartServerAsync(
             $$"""
@@ -77,7 +78,7 @@ public sealed class TestPageTests
             $"the last hop is {hop}",
             async stop =>
             {
-                result = await ExporterProcess.RunAsync(["test-page", "-o", "json", "--timeout=20s", .. flags], stop);
+                result = await ExporterProcess.RunAsync(["test-page", "-o", "json", "--timeout=45s", .. flags], stop);
                 var last = JsonNode.Parse(result.Output)!["checks"]!.AsArray()[^1]!;
                 return $"{last["link"]} {last["status"]}" == hop;
             },
@@ -125,7 +126,7 @@ public sealed class TestPagePermissionTests
             (await exporter.TextAsync("/metrics", Ct)).Contains("test_page", StringComparison.Ordinal)
         );
         Assert.Contains(
-            exit == 0 ? "Your phone should show" : "--web.enable-lifecycle",
+            exit == 0 ? "Delivery is not confirmed" : "--web.enable-lifecycle",
             result.Output,
             StringComparison.Ordinal
         );

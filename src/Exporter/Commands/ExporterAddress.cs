@@ -12,7 +12,11 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
 {
     public const string DefaultUrl = "http://127.0.0.1:19998";
 
+    public const string TenantHeader = "X-Scope-OrgID";
+
     private const string Unix = "unix:";
+
+    public string? Tenant { get; init; }
 
     public static ExporterAddress? Parse(string text, out string error)
     {
@@ -56,6 +60,10 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
             DefaultRequestHeaders = { { "User-Agent", BuildVersion.UserAgent } },
         };
         client.DefaultRequestHeaders.Authorization = Login?.CreateHeader();
+        if (Tenant is not null)
+        {
+            client.DefaultRequestHeaders.Add(TenantHeader, Tenant);
+        }
         return client;
     }
 

@@ -28,7 +28,15 @@ internal sealed class ExporterFlags(
 
     private readonly LoginFlags _login = new(server, namesToken: server != "exporter");
 
-    public ImmutableArray<Option> All => [_url, _authority, .. _login.All];
+    private readonly Option<string> _tenant = Flag.Text(
+        $"--{server}.org-id=TENANT",
+        $"Tenant of Mimir or Cortex, sent as {ExporterAddress.TenantHeader}. Example: --{server}.org-id=storage"
+    );
+
+    public ImmutableArray<Option> All =>
+        HasTenants ? [_url, _authority, .. _login.All, _tenant] : [_url, _authority, .. _login.All];
+
+    private bool HasTenants { get; } = server != "exporter";
 
     /// <summary>Returns the exporter's address, or null if there is none or the flag is "none".</summary>
     /// <param name="fallback">The URL to use if --exporter is not given.</param>
@@ -36,6 +44,7 @@ internal sealed class ExporterFlags(
     {
         var login = _login.Read(values);
         var trusted = values.Read<TlsOptions>(_authority, ExporterAddress.ReadAuthority);
+        var tenant = HasTenants ? values.Read<string>(_tenant, ParseTenant) : null;
         if (IsNone(values))
         {
             return null;
@@ -44,7 +53,7 @@ internal sealed class ExporterFlags(
         var address =
             values.Read<ExporterAddress>(_url, ExporterAddress.Parse)
             ?? (fallback is null ? null : ExporterAddress.Parse(fallback.AbsoluteUri, out _));
-        return address is null ? null : address with { Login = login, Tls = trusted };
+        return address is null ? null : address with { Login = login, Tls = trusted, Tenant = tenant };
     }
 
     public bool IsNone(FlagValues values) => values.Text(_url)?.Text == "none";
@@ -56,4 +65,11 @@ internal sealed class ExporterFlags(
             from given in values.Repeated(option)
             select $" {option.Name}={ShellText.Quote(given.Text)}"
         );
+
+    private static string? ParseTenant(string text, out string error)
+    {
+        var isValid = text.All(letter => letter is > ' ' and <= '~');
+        error = isValid ? "" : $"{Quoted.From(text)} has a character that a tenant cannot have";
+        return isValid ? text : null;
+    }
 }

@@ -22,6 +22,10 @@ internal static class TrustedYaml
     public static YamlNode Get(this YamlNode map, string key) =>
         map.Find(key) ?? throw new FormatException($"line {map.Line}: {key} is missing");
 
+    /// <summary>Returns the items of a list; none if the key is missing.</summary>
+    public static ImmutableArray<string> GetTexts(this YamlNode map, string key) =>
+        [.. (map.Find(key)?.Items ?? []).Select(item => item.Text)];
+
     public static TimeSpan ToDuration(this YamlNode text) =>
         DurationText.ParseUnbounded(text.Text)
         ?? throw new FormatException($"line {text.Line}: {text.Text} is not a duration");

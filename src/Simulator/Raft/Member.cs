@@ -22,13 +22,19 @@ internal enum Process
 
 internal sealed class Member(ulong id, string httpHost, string raftHost)
 {
+    private const int RaftPortOffset = 10110 - 9998;
+
     public ulong Id => id;
     public string HttpHost { get; set; } = httpHost;
 
-    /// <summary>The member's raft address. It is a loopback address whenever the HTTP address is one.</summary>
+    /// <summary>The member's raft address. On loopback it follows the HTTP address, so that two simulated clusters
+    /// of one machine differ in it, as real ones do.</summary>
     public string RaftHost
     {
-        get => IsLocal(HttpHost) && !IsLocal(field) ? $"{HttpHost[..HttpHost.IndexOf(':')]}:{10109 + Id}" : field;
+        get =>
+            IsLocal(HttpHost) && !IsLocal(field) && IPEndPoint.Parse(HttpHost) is var http
+                ? $"{http.Address}:{http.Port + RaftPortOffset}"
+                : field;
         set;
     } = raftHost;
 

@@ -20,6 +20,10 @@ internal sealed class LocalCluster : IAsyncDisposable
 
     public IEnumerable<string> Flags => Members.Select(member => $"--clustermgr.url=http://{member}");
 
+    /// <summary>A configuration file with this cluster, under the name that the flags give it.</summary>
+    public string Config =>
+        $"clusters: [{{ name: clustermgr, members: ['http://{string.Join("', 'http://", Members)}'] }}]\n";
+
     public static LocalCluster Start(SimulatorOptions? options = null)
     {
         var cluster = new SimulatedCluster(options ?? new SimulatorOptions(), TimeProvider.System);

@@ -1,8 +1,8 @@
 using Clustermgr.Admin;
-using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Commands.Rehearse;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.Alerting;
 
@@ -22,7 +22,7 @@ internal static class AlertingCommand
         );
         var severity = Flag.Text(
             "--severity=SEVERITY",
-            "The alert's severity, which selects your route (default: ticket). Example: --severity=page"
+            "page or ticket, as your rules label them, or any other (default: ticket). Example: --severity=page"
         );
         // --keep has no effect. It is still accepted so that existing scripts keep working.
         var keep = new Option<bool>("--keep") { Hidden = true };
@@ -77,6 +77,7 @@ internal static class AlertingCommand
             session.Fail(loaded.Errors.DefaultIfEmpty($"{file} has no alerting; exporter.example.yaml shows it"));
             return ExitCodes.Failed;
         }
+        severity = GetLabel(severity, DirectRules.Load(loaded.Config!, out _));
         KeyValuePair<string, string>[] own =
         [
             new("alertname", Name),
@@ -122,15 +123,25 @@ internal static class AlertingCommand
         }
         else if (missed < answers.Count)
         {
-            var timing = AlertmanagerRouting.LoadShipped();
-            var pages = timing.GetRoute(label => label == "severity" ? "page" : "");
             session.Out.WriteLine(
-                $"{Name} fires until {alert.EndsAt:HH:mm:ss} UTC. Your receiver is notified after the group_wait of "
-                    + $"its route: {DurationText.Format(pages.Wait)} for pages and "
-                    + $"{DurationText.Format(timing.Routes[^1].Wait)} for tickets in alertmanager.example.yaml."
+                $"{Name} fires with severity=\"{severity}\" until {alert.EndsAt:HH:mm:ss} UTC. "
+                    + "Your receiver is notified after the group_wait of its route."
             );
         }
         return missed == 0 ? ExitCodes.Done : ExitCodes.Failed;
+    }
+
+    /// <summary>Translates page and ticket into the severity that most such alerts have in the rules.</summary>
+    private static string GetLabel(string severity, AlertRules rules)
+    {
+        var used = rules.All.Where(rule => rule.IsAlert).Select(rule => rule.Severity).ToList();
+        if (severity is not ("page" or "ticket") || used.Contains(severity))
+        {
+            return severity;
+        }
+        var wanted = severity == "page" ? Severity.Page : Severity.Ticket;
+        var labels = used.Where(label => rules.GetSeverity(label) == wanted).GroupBy(label => label);
+        return labels.MaxBy(same => same.Count())?.Key ?? severity;
     }
 }
 

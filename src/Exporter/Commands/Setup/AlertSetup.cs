@@ -10,6 +10,13 @@ namespace ClustermgrExporter.Commands.Setup;
 /// <param name="Pages">The labels of each paging alert, without its cluster, and with any subject.</param>
 internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<Uri> Alertmanagers, bool LinksToExporter)
 {
+    public List<Dictionary<string, string>> GetPages(string cluster) =>
+        Pages.ConvertAll(page => new Dictionary<string, string>(page)
+        {
+            ["cluster"] = cluster,
+            ["cubefs_cluster"] = cluster,
+        });
+
     public static AlertSetup FromConfig(ExporterConfig config, AlertingConfig? alerting)
     {
         var external = alerting?.ExternalLabels ?? ImmutableSortedDictionary<string, string>.Empty;

@@ -24,13 +24,18 @@ internal static class AlertmanagerChecks
     {
         List<Check> checks = [];
         var answer = await client.ReadStatusAsync(
-            status =>
+            json =>
             {
-                var yaml = $"{status.GetProperty("config").GetProperty("original")}";
-                checks.Add(CheckConfiguration(name, yaml));
-                checks.AddRange(
-                    yaml.Contains("slack.default.text", StringComparison.Ordinal) ? [DefaultSlackText] : []
-                );
+                var status = new AlertmanagerStatus(json);
+                var pages = config.Clusters.SelectMany(cluster => alerts.GetPages(cluster.Name)).ToList();
+                Check?[] found =
+                [
+                    CheckConfiguration(name, status.Yaml),
+                    status.CheckReceivers(pages),
+                    status.CheckGrouping(pages),
+                    status.Yaml.Contains("slack.default.text", StringComparison.Ordinal) ? DefaultSlackText : null,
+                ];
+                checks.AddRange(found.OfType<Check>());
             },
             ct
         );
@@ -50,6 +55,7 @@ internal static class AlertmanagerChecks
             $"{name}: {answer.Detail}",
             answer.Outcome switch
             {
+                Outcome.Auth when AlertmanagerClient.LacksTenant(answer.Detail) => "give --alertmanager.org-id=TENANT",
                 Outcome.Auth => "give --alertmanager.username and --alertmanager.password-file",
                 Outcome.Tls => "give --alertmanager.ca-file",
                 _ => "start it; if it has another address from here, give --alertmanager=URL",
@@ -79,9 +85,8 @@ internal static class AlertmanagerChecks
             from cluster in config.Clusters
             from silence in active
             let hidden = alerts
-                .Pages.Where(page =>
-                    Matches(silence, new(page) { ["cluster"] = cluster.Name, ["cubefs_cluster"] = cluster.Name })
-                )
+                .GetPages(cluster.Name)
+                .Where(page => Matches(silence, page))
                 .Select(page => page["alertname"])
                 .ToList()
             where hidden.Count > 0
@@ -104,26 +109,11 @@ internal static class AlertmanagerChecks
         silence
             .GetProperty("matchers")
             .EnumerateArray()
-            .All(matcher =>
-            {
-                var (actual, value) = (
-                    labels.GetValueOrDefault($"{matcher.GetProperty("name")}", ""),
-                    $"{matcher.GetProperty("value")}"
-                );
-                var matches = matcher.GetProperty("isRegex").GetBoolean() ? IsMatch(actual, value) : actual == value;
-                return matches == (!matcher.TryGetProperty("isEqual", out var isEqual) || isEqual.GetBoolean());
-            });
-
-    private static bool IsMatch(string text, string pattern)
-    {
-        try
-        {
-            return Regex.IsMatch(text, $"^(?:{pattern})$", RegexOptions.None, TimeSpan.FromSeconds(1));
-        }
-        catch (Exception e) when (e is ArgumentException or RegexMatchTimeoutException)
-        {
-            // A pattern that only Go understands may match.
-            return true;
-        }
-    }
+            .Select(matcher => new AlertMatcher(
+                $"{matcher.GetProperty("name")}",
+                $"{matcher.GetProperty("value")}",
+                matcher.GetProperty("isRegex").GetBoolean(),
+                !matcher.TryGetProperty("isEqual", out var isEqual) || isEqual.GetBoolean()
+            ))
+            .All(matcher => matcher.Matches(name => labels.GetValueOrDefault(name, "")));
 }

@@ -29,6 +29,9 @@ internal sealed record Check(string Link, [property: JsonIgnore] Check.Grade Res
     public static Check Skip(string link, string reason, string? fix = null) =>
         new(link, Grade.Warning, $"not checked: {reason}", fix) { Checked = false };
 
+    public static Check Doubt(string link, string reason) =>
+        new(link, Grade.Warning, $"not confirmed: {reason}") { Checked = false };
+
     public static string List(IReadOnlyCollection<string> names) =>
         string.Join(", ", names.Take(5)) + (names.Count > 5 ? $" and {names.Count - 5} more" : "");
 

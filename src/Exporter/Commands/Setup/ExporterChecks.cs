@@ -33,9 +33,11 @@ internal static class ExporterChecks
         {
             var status = await client.GetExporterAsync(ct);
             var watched = (await client.GetClustersAsync(withReports: false, ct)).Clusters;
-            var difference = reports
-                .Select(report => Compare(report.Analysis.Snapshot, watched, status.Sharded))
-                .FirstOrDefault(found => found is not null);
+            var difference = status.ReloadFailed
+                ? "its last reload failed, so it runs with an older configuration"
+                : reports
+                    .Select(report => Compare(report.Analysis.Snapshot, watched, status.Sharded))
+                    .FirstOrDefault(found => found is not null);
             checks.Add(
                 difference is null
                     ? Check.Ok(Link, $"version {status.Version} at {exporter.Url}")

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -79,10 +80,15 @@ internal sealed class PrometheusClient(ExporterAddress address, string flag) : I
         try
         {
             using var response = await _http.GetAsync(path, ct);
+            var body = await response.Content.ReadAsStringAsync(ct);
             // VictoriaMetrics answers 400 to an unknown path, and an agent 422 to what it cannot do.
             return (int)response.StatusCode switch
             {
-                200 => await response.Content.ReadAsStringAsync(ct),
+                200 => body,
+                401 when AlertmanagerClient.LacksTenant(body) => throw Fail(
+                    "HTTP 401: no org id",
+                    $"give --{flag}.org-id=TENANT"
+                ),
                 400 or 404 or 405 or 410 or 422 or 501 => null,
                 // A gateway may allow only queries.
                 403 when !path.StartsWith("api/v1/query", StringComparison.Ordinal) => null,

@@ -13,6 +13,12 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
 
     private const string FixNotifications = "correct the address, scheme and login under alerting in prometheus.yml";
 
+    public static readonly Check NoAlertmanager = Check.Fail(
+        "alertmanager",
+        "Prometheus sends alerts to none",
+        "add yours to alerting.alertmanagers in prometheus.yml"
+    );
+
     public bool IsClassic =>
         rules?.Exists(rule => $"{rule["name"]}" is "ClustermgrQuorumLost" or "ClustermgrMemberDown") is true;
 
@@ -29,15 +35,7 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
         }
         checks.Add(CheckRules(rules, config, version));
         var alertmanagers = await engine.GetAlertmanagersAsync(ct);
-        checks.Add(
-            alertmanagers is []
-                ? Check.Fail(
-                    "alertmanager",
-                    "Prometheus sends alerts to none",
-                    "add yours to alerting.alertmanagers in prometheus.yml"
-                )
-                : await CheckNotificationsAsync()
-        );
+        checks.Add(alertmanagers is [] ? NoAlertmanager : await CheckNotificationsAsync());
         var external = (
             (await engine.GetConfigAsync(ct))?.Find("global")?.Find("external_labels")?.Entries ?? []
         ).ToDictionary(label => label.Key.Text, label => label.Value.Text);

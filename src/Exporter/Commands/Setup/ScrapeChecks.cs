@@ -16,7 +16,7 @@ internal sealed class ScrapeChecks(
 )
 {
     /// <summary>After a reload, Prometheus takes 5 s to discover targets and Alertmanagers.</summary>
-    private static readonly TimeSpan DiscoveryTime = TimeSpan.FromSeconds(7);
+    public static readonly TimeSpan DiscoveryTime = TimeSpan.FromSeconds(7);
 
     /// <param name="maxInterval">The longest scrape interval that the rules work with.</param>
     public async Task RunAsync(CheckList checks, TimeSpan maxInterval)
@@ -27,6 +27,8 @@ internal sealed class ScrapeChecks(
         if (target.Result != Check.Grade.Failed)
         {
             checks.Add(await CheckLabelsAsync(hasTargets: targets is [_, ..]));
+            checks.Add(await FindNameClashAsync());
+            checks.Add(await FindLoadBalancerAsync());
         }
         if (targets is [_, ..])
         {
@@ -100,6 +102,39 @@ internal sealed class ScrapeChecks(
             ),
             _ => Check.Ok(Link, $"up: {Check.List(targets.ConvertAll(target => $"{target["scrapeUrl"]}"))}"),
         };
+    }
+
+    /// <summary>Asks what the alert NameClash asks, but only of current series, so that a new name counts at
+    /// once.</summary>
+    private async Task<IEnumerable<Check>> FindNameClashAsync()
+    {
+        const string Peers = """clustermgr_raft_peer_match_index{exported_cluster=""}""";
+        const string Query = $"""
+            count by (cluster) (count by (cluster, peer, host) ({Peers}))
+              > max by (cluster) (count without (peer, host) ({Peers}))
+            or min by (cluster) (max without (peer, host) ({Peers} and last_over_time({Peers}[70s])))
+              < max by (cluster) ({Peers} offset 2m and {Peers})
+            """;
+        return from series in await store.QueryAsync(Query, ct) ?? []
+            where config.Clusters.Any(cluster => cluster.Name == $"{series["cluster"]}")
+            select Check.Fail(
+                "names",
+                $"two different clusters have the name {series["cluster"]}, so one hides the outages of the other",
+                "give each cluster its own name in the configuration of its exporters"
+            );
+    }
+
+    /// <summary>The start time of a target goes back only if an older process answers in its place.</summary>
+    private async Task<IEnumerable<Check>> FindLoadBalancerAsync()
+    {
+        const string Query =
+            "clustermgr_exporter_build_info and on (job, instance) resets(process_start_time_seconds[30m]) > 0";
+        return from series in await store.QueryAsync(Query, ct) ?? []
+            select Check.Fail(
+                "replicas",
+                $"several exporters take turns at {series["instance"]}, so rates and votes are wrong",
+                "scrape each exporter at its own address, not through a load balancer"
+            );
     }
 
     private static TimeSpan? GetInterval(JsonNode target) => DurationText.ParseUnbounded($"{target["scrapeInterval"]}");

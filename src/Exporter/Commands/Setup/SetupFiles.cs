@@ -89,6 +89,7 @@ internal sealed record SetupFiles(
                     .Select(_ =>
                         $"Store the secret:\nkubectl create secret generic clustermgr-secrets -n monitoring{secrets}"
                     ),
+                "Add the route to your pager (alertmanagerConfig), as \"Helm\" in docs/deploy.md shows.",
                 "Install the chart, which prints how to check it:\nhelm install clustermgr-exporter "
                     + $"deploy/helm/clustermgr-exporter -n monitoring -f {Locate("values.yaml")}",
             ]

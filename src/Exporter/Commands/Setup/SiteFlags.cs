@@ -75,7 +75,14 @@ internal sealed record Site(
                 from other in Alertmanager is null
                     ? attached.Select(AddLogin).OfType<ExporterAddress>()
                     : [Alertmanager]
-                select (Config: new AlertmanagerConfig(other.Url) { Login = other.Login }, other.Tls)
+                select (
+                    Config: new AlertmanagerConfig(other.Url)
+                    {
+                        Login = other.Login,
+                        Headers = other.Tenant is { } tenant ? [(ExporterAddress.TenantHeader, new(tenant))] : [],
+                    },
+                    other.Tls
+                )
             )
             .DistinctBy(server => server.Config.Name)
             .Select(server =>

@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Admin;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Exposition.Families;
 using ClustermgrExporter.Web;
 
@@ -24,42 +25,67 @@ internal sealed class TestPageTrace(
     private readonly Guid _id = Guid.NewGuid();
     private long? _raisedAt;
     private string? _cluster;
-    private string? _delivery;
+    private string? _summary;
 
     private string Subject => TestPageEndpoint.GetSubject(_id);
 
     public async Task RunAsync(string? cluster)
     {
-        await RaiseAsync(cluster);
-        List<Uri> attached = [];
-        // An exporter that always sends its own alerts needs no Prometheus.
-        if (site is not { Direct.SendAlways: true, Prometheus: null, RuleEngine: null })
+        using var store = site.ConnectStore();
+        using var engine = site.ConnectRuleEngine();
+        List<WatchedAlertmanager> alertmanagers =
+        [
+            .. from server in site.ConnectAlertmanagers(await FindAttachedAsync(engine), session.Time)
+            select new WatchedAlertmanager(server.Name, server.Client, Subject),
+        ];
+        try
         {
-            using var store = site.ConnectStore();
-            using var engine = site.ConnectRuleEngine();
-            await FollowToStoreAsync(store);
-            await FollowToRuleEngineAsync(engine);
-            attached = engine is null ? [] : await engine.GetAlertmanagersAsync(ct) ?? [];
-        }
-        foreach (var (name, client) in site.ConnectAlertmanagers(attached, session.Time))
-        {
-            using (client)
+            await ReadAsync(alertmanagers);
+            await RaiseAsync(cluster);
+            // An exporter that always sends its own alerts needs no Prometheus.
+            if (site is not { Direct.SendAlways: true, Prometheus: null, RuleEngine: null })
             {
-                await FollowToAlertmanagerAsync(name, client);
+                await FollowToStoreAsync(store);
+                await FollowToRuleEngineAsync(engine);
             }
+            await FollowToReceiversAsync(alertmanagers);
         }
-        if (_delivery is null)
+        finally
         {
-            checks.Add(Check.Skip("alertmanager", "it has no address", "give --alertmanager=URL"));
+            alertmanagers.ForEach(alertmanager => alertmanager.Dispose());
         }
     }
 
-    public string Conclude() =>
-        _raisedAt is null ? "No test page was raised."
-        : checks.Failed > 0 ? $"The test page stopped at {checks.All[^1].Link}. It resolves by itself after 5 minutes."
-        : _delivery is not null
-            ? $"Your phone should show this after the route's group_wait (30 s by default): {_delivery}"
-        : $"Your phone should show this within 3 minutes: \"{_cluster}: {PageFamilies.TestTitle}\"";
+    public string Conclude()
+    {
+        var text = _summary ?? $"{_cluster}: {PageFamilies.TestTitle}";
+        var isSent = checks.All.Exists(check => check is { Link: NotificationHop.Link, Result: Check.Grade.Ok });
+        return _raisedAt is null ? "No test page was raised."
+            : checks.Failed > 0
+                ? $"The test page stopped at {checks.All[^1].Link}. It resolves by itself after 5 minutes."
+            : isSent ? $"Alertmanager has sent the page. Your phone should show \"{text}\""
+            : $"Delivery is not confirmed. The test has passed only if your phone shows \"{text}\"";
+    }
+
+    /// <summary>Returns the Alertmanagers of the rule engine; none if it does not list them.</summary>
+    private async Task<List<Uri>> FindAttachedAsync(PrometheusClient? engine)
+    {
+        if (engine is null)
+        {
+            return [];
+        }
+        var began = session.Time.GetTimestamp();
+        List<Uri>? attached;
+        while ((attached = await engine.GetAlertmanagersAsync(ct)) is [] && site.Direct is not { SendAlways: true })
+        {
+            if (session.Time.GetElapsedTime(began) >= ScrapeChecks.DiscoveryTime)
+            {
+                throw new CheckException(RuleEngineChecks.NoAlertmanager);
+            }
+            await Task.Delay(TimeSpan.FromSeconds(1), session.Time, ct);
+        }
+        return attached ?? [];
+    }
 
     private async Task RaiseAsync(string? cluster)
     {
@@ -178,55 +204,35 @@ internal sealed class TestPageTrace(
         static bool IsOurs(JsonNode rule) => $"{rule["name"]}" == Alert;
     }
 
-    private async Task FollowToAlertmanagerAsync(string name, AlertmanagerClient client)
+    private async Task FollowToReceiversAsync(List<WatchedAlertmanager> alertmanagers)
     {
-        const string Link = "alertmanager";
-        JsonNode? alert = null;
-        await AwaitAsync(
-            Link,
-            async () =>
-            {
-                var answer = await client.ReadGroupsAsync(
-                    $"subject=\"{Subject}\"",
-                    groups =>
-                        alert = groups
-                            .EnumerateArray()
-                            .SelectMany(group => group.GetProperty("alerts").EnumerateArray())
-                            .Select(found => JsonObject.Create(found.Clone()))
-                            .FirstOrDefault(),
-                    ct
-                );
-                return !answer.Accepted ? throw new CheckException(AlertmanagerChecks.Fail(name, answer))
-                    : alert is null ? null
-                    : $"{name} routes it to {GetReceivers(alert)}";
-            },
-            $"{name} has not received it",
-            "check the rule engine's login for Alertmanager, its alert_relabel_configs, and its log"
-        );
-
-        if (alert!["status"]?["silencedBy"] is JsonArray { Count: > 0 } silences)
+        if (alertmanagers.Count == 0)
         {
-            throw Stop("silences", $"it is silenced by {silences[0]}", "expire that silence, or add a subject to it");
+            checks.Add(Check.Skip("alertmanager", "it has no address", "give --alertmanager=URL"));
+            return;
         }
-        if (alert["status"]?["inhibitedBy"] is JsonArray { Count: > 0 } sources)
+        foreach (var alertmanager in alertmanagers)
         {
-            throw Stop(
-                "inhibitions",
-                $"it is inhibited by the alert with the fingerprint {sources[0]}",
-                "exclude alertname=~\"Clustermgr.+\" from that entry of inhibit_rules"
+            await FollowToAlertmanagerAsync(alertmanager);
+        }
+        var clusters = alertmanagers
+            .DistinctBy(server => server.Status?.Instance ?? server.Name)
+            .GroupBy(server => server.Status?.Peers.Min() ?? server.Name);
+        foreach (var instances in clusters)
+        {
+            WarnAboutGrouping(instances.First());
+            var hop = new NotificationHop([.. instances]);
+            await AwaitAsync(
+                NotificationHop.Link,
+                async waited =>
+                {
+                    await ReadAsync(instances);
+                    return hop.Judge(waited, patience);
+                }
             );
         }
-        if (alert["status"]?["mutedBy"] is JsonArray { Count: > 0 } intervals)
-        {
-            throw Stop(
-                "routes",
-                $"it is muted by the time interval {intervals[0]}",
-                "route pages without that interval"
-            );
-        }
-        var summary = $"{alert["annotations"]?["summary"]}";
-        _delivery = $"\"{summary}\", from {GetReceivers(alert)}";
-        if (!summary.Contains(PageFamilies.TestTitle, StringComparison.Ordinal))
+        _summary = $"{alertmanagers[0].Alert!["annotations"]?["summary"]}";
+        if (!_summary.Contains(PageFamilies.TestTitle, StringComparison.Ordinal))
         {
             checks.Add(
                 Check.Warn(
@@ -236,28 +242,65 @@ internal sealed class TestPageTrace(
                 )
             );
         }
-
-        static string GetReceivers(JsonNode alert) =>
-            PrometheusClient.Items(alert["receivers"]) is var all && all.Count == 1
-                ? $"the receiver {all[0]["name"]}"
-                : $"the receivers {string.Join(", ", all.Select(receiver => receiver["name"]))}";
     }
 
+    private Task FollowToAlertmanagerAsync(WatchedAlertmanager server) =>
+        AwaitAsync(
+            "alertmanager",
+            async () =>
+            {
+                var answer = await server.ReadAsync(ct);
+                var receivers = PrometheusClient.Items(server.Alert?["receivers"]).Select(receiver => receiver["name"]);
+                return !answer.Accepted ? throw new CheckException(AlertmanagerChecks.Fail(server.Name, answer))
+                    : server.Alert is null ? null
+                    : $"{server.Name} routes it to the receiver {string.Join(" and ", receivers)}";
+            },
+            $"{server.Name} has not received it",
+            "check the rule engine's login for Alertmanager, its alert_relabel_configs, and its log"
+        );
+
+    /// <summary>Real pages have the labels of the test page, including those that the site adds.</summary>
+    private void WarnAboutGrouping(WatchedAlertmanager server)
+    {
+        var pages =
+            from kind in Enum.GetNames<PageKind>()
+            select AlertSetup.GetLabels(DirectRules.Prefix + kind, server.Labels, isClassic: false);
+        if (server.Status?.CheckGrouping(pages.Append(server.Labels)) is { } warning)
+        {
+            checks.Add(warning);
+        }
+    }
+
+    private async Task ReadAsync(IEnumerable<WatchedAlertmanager> servers) =>
+        await Task.WhenAll(servers.Select(server => server.ReadAsync(ct)));
+
     /// <param name="find">Describes the arrival; null until then.</param>
-    private async Task AwaitAsync(string link, Func<Task<string?>> find, string missing, string fix)
+    private Task AwaitAsync(string link, Func<Task<string?>> find, string missing, string fix) =>
+        AwaitAsync(
+            link,
+            async waited =>
+                await find() is { } found ? Check.Ok(link, found)
+                : waited < patience ? null
+                : Check.Fail(link, $"after a wait of {DurationText.Format(patience)}, {missing}", fix)
+        );
+
+    /// <param name="judge">Gets the time waited so far, and returns null to wait longer.</param>
+    private async Task AwaitAsync(string link, Func<TimeSpan, Task<Check?>> judge)
     {
         var began = session.Time.GetTimestamp();
         for (var round = 0; ; round++)
         {
-            if (await find() is { } found)
+            switch (await judge(session.Time.GetElapsedTime(began)))
             {
-                var seconds = session.Time.GetElapsedTime(_raisedAt!.Value).TotalSeconds;
-                checks.Add(Check.Ok(link, $"after {seconds:0} s: {found}"));
-                return;
-            }
-            if (session.Time.GetElapsedTime(began) >= patience)
-            {
-                throw Stop(link, $"after a wait of {DurationText.Format(patience)}, {missing}", fix);
+                case { Result: Check.Grade.Ok } arrived:
+                    var seconds = session.Time.GetElapsedTime(_raisedAt!.Value).TotalSeconds;
+                    checks.Add(arrived with { Detail = $"after {seconds:0} s: {arrived.Detail}" });
+                    return;
+                case { Result: Check.Grade.Warning } doubt:
+                    checks.Add(doubt);
+                    return;
+                case { } failure:
+                    throw new CheckException(failure);
             }
             if (round == 2)
             {

@@ -58,7 +58,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         List.At is null ? null : List.Of(cluster).Any(alert => alert.FiresAt is null && IsPage(alert));
 
     private bool IsPage(AlertDocument alert) =>
-        alert.Labels.Any(label => label.Name == "severity" && PageSeverities.Contains(label.Value));
+        alert.Page ?? alert.Labels.Any(label => label.Name == "severity" && PageSeverities.Contains(label.Value));
 
     /// <summary>Returns these alerts if the exporter polls the cluster, otherwise an empty result with an
     /// explanation.</summary>
@@ -92,7 +92,14 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         }
         catch (ExporterException e)
         {
-            return alerts ?? (e.Status == HttpStatusCode.TooManyRequests ? TooBusy : CreateUnknown(e.Message));
+            return alerts
+                ?? e.Status switch
+                {
+                    null => CreateUnknown(e.Message, "the exporter does not answer"),
+                    HttpStatusCode.TooManyRequests => TooBusy,
+                    HttpStatusCode.Unauthorized => CreateUnknown(e.Message, "the exporter requires a valid login"),
+                    _ => CreateUnknown(e.Message, $"the exporter answers with HTTP {(int)e.Status}"),
+                };
         }
     }
 
@@ -150,7 +157,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
             ];
     }
 
-    private static ExporterAlerts CreateUnknown(string why, string gap = "the exporter does not answer") =>
+    private static ExporterAlerts CreateUnknown(string why, string gap) =>
         new(Unknown, $"pending and firing alerts are not known: {why}") { Gap = gap };
 
     private static ExporterAlerts Read(AlertListDocument list) =>

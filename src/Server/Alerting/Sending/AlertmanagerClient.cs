@@ -76,7 +76,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
     }
 
     /// <summary>Reads the groups with a matching alert, including silenced and inhibited ones.</summary>
-    public Task<AlertDelivery> ReadGroupsAsync(string filter, Action<JsonElement> read, CancellationToken ct) =>
+    public Task<AlertDelivery> ReadGroupsAsync(string? filter, Action<JsonElement> read, CancellationToken ct) =>
         ReadJsonAsync(stop => _api.GetGroupsAsync(filter, stop), read, ct);
 
     public Task<AlertDelivery> ReadStatusAsync(Action<JsonElement> read, CancellationToken ct) =>
@@ -85,9 +85,18 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
     public Task<AlertDelivery> ReadSilencesAsync(Action<JsonElement> read, CancellationToken ct) =>
         ReadJsonAsync(_api.GetSilencesAsync, read, ct);
 
+    public Task<AlertDelivery> ReadMetricsAsync(Action<string> read, CancellationToken ct) =>
+        ReadAsync(_api.GetMetricsAsync, body => read(Encoding.UTF8.GetString(body.Span)), ct);
+
     private Task<AlertDelivery> ReadJsonAsync(
         Func<CancellationToken, Task<HttpResponseMessage>> send,
         Action<JsonElement> read,
+        CancellationToken ct
+    ) => ReadAsync(send, body => read(JsonElement.Parse(body.Span)), ct);
+
+    private Task<AlertDelivery> ReadAsync(
+        Func<CancellationToken, Task<HttpResponseMessage>> send,
+        Action<ReadOnlyMemory<byte>> read,
         CancellationToken ct
     ) =>
         RequestAsync(
@@ -99,8 +108,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                 {
                     throw new InvalidDataException($"it answers with more than {MaxListBytes} bytes");
                 }
-                using var json = JsonDocument.Parse(body.Memory);
-                read(json.RootElement);
+                read(body.Memory);
                 return Success;
             },
             ct
@@ -151,12 +159,18 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         }
     }
 
+    /// <summary>Whether an error is that of Mimir or Cortex for a request that names no tenant.</summary>
+    public static bool LacksTenant(string error) => error.Contains("no org id", StringComparison.Ordinal);
+
     public void Dispose() => transport.Dispose();
 
     private static AlertDelivery CreateHttpError(int status, string error)
     {
         var isLogin = status is 401 or 403;
-        var reason = isLogin ? "authentication failed; check basic_auth, authorization or http_headers" : error;
+        var reason =
+            !isLogin ? error
+            : LacksTenant(error) ? "no org id: the header X-Scope-OrgID is missing"
+            : "authentication failed; check basic_auth, authorization or http_headers";
         return new(
             isLogin ? Outcome.Auth : Outcome.HttpError,
             $"HTTP {status}{(reason.Length > 0 ? ": " : "")}{reason}",

@@ -2,12 +2,14 @@ using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web.Api;
 
+/// <param name="Page">Null in the response of an exporter before 1.7.0.</param>
 internal sealed record AlertDocument(
     string Name,
     string State,
     ImmutableArray<LabelDocument> Labels,
     string Since,
-    string? FiresAt
+    string? FiresAt,
+    bool? Page = null
 )
 {
     public static AlertDocument Create(Alert alert) =>
@@ -16,6 +18,7 @@ internal sealed record AlertDocument(
             alert.FiresAt is null ? "firing" : "pending",
             [.. alert.Labels.Select(label => new LabelDocument(label.Key, label.Value))],
             JsonText.FormatTime(alert.Since!.Value),
-            JsonText.FormatTime(alert.FiresAt)
+            JsonText.FormatTime(alert.FiresAt),
+            alert.Severity == Severity.Page
         );
 }

@@ -15,7 +15,8 @@ internal sealed record ExporterDocument(
     bool Sharded,
     bool HasStorage,
     string? StorageProblem,
-    string? StoragePath = null
+    string? StoragePath = null,
+    bool ReloadFailed = false
 )
 {
     public const string Path = "/api/v1/exporter";
@@ -31,6 +32,7 @@ internal sealed record ExporterDocument(
             telemetry.Config.Share is not null,
             options.StoragePath is not null,
             telemetry.FindProblems().FirstOrDefault(found => found.Problem == "storage").Reason,
-            options.StoragePath is { } storage ? System.IO.Path.GetFullPath(storage) : null
+            options.StoragePath is { } storage ? System.IO.Path.GetFullPath(storage) : null,
+            !telemetry.Config.LastReloadSuccessful
         );
 }
