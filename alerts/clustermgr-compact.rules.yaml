@@ -1,7 +1,7 @@
 # The compact alert rules for CubeFS blobstore clustermgr, for Prometheus 2.42 or later, and vmalert. See docs/alerting.md.
 #
 # The exporter decides who is woken, and when: change delays under `paging` in its configuration. These rules only deliver
-# that decision. They work with any Alertmanager configuration, and with scrape intervals from 10 to 60 s.
+# that decision. Alertmanager must group them by alertname and cluster. Scrape intervals from 10 to 60 s work.
 #
 # Some rule engines overwrite the label cluster with an external label. So alerts repeat the name in cubefs_cluster, and
 # recorded series have only that label.
@@ -156,23 +156,11 @@ groups:
       description: *advice
       command: *command
 
-- name: clustermgr-records
-  interval: 30s
-  rules:
-  # The base URL of links in alerts: the exporter's external URL, or else the address of the scrape.
-  - record: clustermgr:url
-    expr: |
-      max by (job, instance, url) (clustermgr_exporter_url_info)
-      or on (job, instance)
-      max by (job, instance, url) (label_replace(
-        label_replace(clustermgr_exporter_build_info, "url", "http://$1", "instance", "(.+)"),
-        "url", "$1", "exporter_url", "(.+)"))
-      or on () label_replace(vector(0), "url", "docs", "", "")
-
   # The vote on pages that are open. A page that nobody votes on ends when an exporter finds its area healthy, or when the
   # cluster is removed. Otherwise it is held: recorded again, for a day after an exporter last had it open. If these rules
   # were not loaded for an hour, as after a rollback, they have forgotten it. The last two lines take over the open pages
   # of the classic rules, and of the compact rules of 1.5.0.
+  # This rule runs right after the alerts, so that a page is recorded before its first vote can vanish.
   - record: cubefs_cluster_page:clustermgr_page:min
     expr: |
       min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(last_over_time(clustermgr_page[70s]), "cubefs_cluster", "$1", "cluster", "(.+)"))
@@ -187,6 +175,19 @@ groups:
         and on (cubefs_cluster, exported_cluster, page, subject) label_replace(last_over_time(clustermgr_page_info[1d]), "cubefs_cluster", "$1", "cluster", "(.+)")
       or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(last_over_time(cluster_page:clustermgr_page:min[1d]) == 1 and on (cluster, exported_cluster, page, subject) last_over_time(ALERTS{page!="",cubefs_cluster=""}[2m]), "cubefs_cluster", "$1", "cluster", "(.+)"))
         unless on (cubefs_cluster, exported_cluster, page, subject) last_over_time(cubefs_cluster_page:clustermgr_page:min[3m])
+
+- name: clustermgr-records
+  interval: 30s
+  rules:
+  # The base URL of links in alerts: the exporter's external URL, or else the address of the scrape.
+  - record: clustermgr:url
+    expr: |
+      max by (job, instance, url) (clustermgr_exporter_url_info)
+      or on (job, instance)
+      max by (job, instance, url) (label_replace(
+        label_replace(clustermgr_exporter_build_info, "url", "http://$1", "instance", "(.+)"),
+        "url", "$1", "exporter_url", "(.+)"))
+      or on () label_replace(vector(0), "url", "docs", "", "")
 
 # What needs hours of samples, or an observer outside the exporter.
 - name: clustermgr-trends
@@ -257,16 +258,17 @@ groups:
   - record: cubefs_cluster:clustermgr_unwatched:bool
     expr: last_over_time(cubefs_cluster:clustermgr_watched:bool[1d]) == 1 unless cubefs_cluster:clustermgr_watched:bool
 
-  # Clusters that lose their exporter together are one alert: all of them, or more than three, as with a dead shard.
+  # The number of clusters that have lost their exporter together: all of them, or more than three, as with a dead shard.
   - record: cubefs_cluster:clustermgr_unwatched:count
     expr: |
       label_replace(count(cubefs_cluster:clustermgr_unwatched:bool) > 1 unless count(cubefs_cluster:clustermgr_watched:bool == 1), "cubefs_cluster", "all clusters", "", "")
       or on () label_replace(count(cubefs_cluster:clustermgr_unwatched:bool) > 3, "cubefs_cluster", "several clusters", "", "")
 
+  # A site may route by cluster, so only a large number of clusters is merged into one alert.
   - alert: ClustermgrExporterAbsent
     expr: |
-      label_replace(label_replace(max by (cubefs_cluster) (cubefs_cluster:clustermgr_unwatched:count
-      or cubefs_cluster:clustermgr_unwatched:bool unless on () cubefs_cluster:clustermgr_unwatched:count
+      label_replace(label_replace(max by (cubefs_cluster) (cubefs_cluster:clustermgr_unwatched:count > 20
+      or on () cubefs_cluster:clustermgr_unwatched:bool
       or cubefs_cluster:clustermgr_unwatched:bool and on (cubefs_cluster) ALERTS{alertname="ClustermgrExporterAbsent",alertstate="firing"}
       or on () label_replace(absent(last_over_time(clustermgr_exporter_build_info[1d]) or clustermgr_up), "cubefs_cluster", "all clusters", "", "")),
       "cluster", "$1", "cubefs_cluster", "(.+)"), "alertname", "ExporterAbsent", "", "")
@@ -288,6 +290,24 @@ groups:
       dashboard_url: *dashboard
       summary: 'the exporter of {{ $labels.cluster }} is older than these rules'
       description: 'No page can fire. Upgrade the exporter, or install the rules that it prints.'
+
+  # The exporters of one cluster agree on its raft peers, and none reports a shorter log than another did minutes ago.
+  # A cluster without a leader reports neither, so the last clause keeps the alert firing.
+  - alert: ClustermgrNameClash
+    expr: |
+      count by (cluster, exported_cluster) (count by (cluster, exported_cluster, peer, host) (last_over_time(clustermgr_raft_peer_match_index[3m])))
+        > max by (cluster, exported_cluster) (count without (peer, host) (last_over_time(clustermgr_raft_peer_match_index[3m])))
+      or min by (cluster, exported_cluster) (max without (peer, host) (last_over_time(clustermgr_raft_peer_match_index[3m])))
+        < max by (cluster, exported_cluster) (clustermgr_raft_peer_match_index offset 4m)
+      or max by (cluster, exported_cluster) (ALERTS{alertname="ClustermgrNameClash",alertstate="firing"})
+        and on (cluster, exported_cluster) clustermgr_page_info{page=~"quorum_down|monitoring_blind"}
+    for: 5m
+    labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
+    annotations:
+      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url or on () vector(0)" | first | label "url") }}/runbooks.md#clustermgrnameclash'
+      dashboard_url: *dashboard
+      summary: 'two different clusters have the name {{ $labels.cluster }}'
+      description: 'The healthy cluster hides the outages of the other. Give each cluster its own name in the configuration of its exporters.'
 
 - name: clustermgr-tickets
   interval: 1m
@@ -334,9 +354,9 @@ groups:
       summary: 'the certificate of the exporter {{ $labels.instance }} {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}'
       description: 'Prometheus cannot scrape an exporter whose certificate has expired. Renew the cert_file of its web configuration; no restart is needed.'
 
-  # The 10 is the version of this file.
+  # The 11 is the version of this file.
   - alert: ClustermgrRulesOutdated
-    expr: max(last_over_time(clustermgr_exporter_rules_version[3m])) > 10
+    expr: max(last_over_time(clustermgr_exporter_rules_version[3m])) > 11
     for: 15m
     labels: { severity: warning, cluster: all clusters }
     annotations:

@@ -7,6 +7,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, 
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { json } from "node:stream/consumers";
 import { after, before, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { eventually, findFreePorts, startApiServer, startProcess } from "./api-server.mjs";
@@ -59,10 +60,12 @@ function assertRejected(values, message) {
   assert.match(result.stderr, message);
 }
 
+const documentedValues = [...readFileSync("docs/deploy.md", "utf8").matchAll(/```yaml\n(.*?)```/gs)].map((block) => block[1]);
 const example = (name) => `${chart}/examples/${name}.yaml`;
 const valueSets = [
   ["defaults", []],
   ...readdirSync(`${chart}/examples`).map((file) => [file.replace(".yaml", ""), [`${chart}/examples/${file}`]]),
+  ["documented", parse(documentedValues.join(""))],
   ["optional-values", ["tests/manifests/optional-values.yaml"]],
 ];
 
@@ -226,14 +229,20 @@ describe("rules", () => {
     assertRejected({ rules: { profile: "compact", set: { DiskBroken: { for: "15m" } } } }, /config.paging.delays/);
   });
 
-  test("every threshold gives the result of rules --set, at both of its limits", () => {
-    assert.notEqual(thresholds.length, 0);
-    for (const limit of ["min", "max"]) {
-      const set = {};
-      for (const threshold of thresholds) (set[threshold.alert] ??= {})[threshold.key] = threshold[limit];
-      assertSameAsCommand({ set }, setFlags(set));
-    }
-  });
+  for (const profile of ["classic", "compact"]) {
+    test(`${profile}: every threshold gives the result of rules --set, at both of its limits`, () => {
+      for (const limit of ["min", "max"]) {
+        const set = {};
+        for (const { alert, key, [limit]: value } of thresholds) {
+          const single = { [alert]: { [key]: value } };
+          if (attempt(exporter, ["rules", `--profile=${profile}`, ...setFlags(single)]).status === 0) (set[alert] ??= {})[key] = value;
+          else assertRejected({ rules: { profile, set: single } }, /there is no alert|only the compact rules/);
+        }
+        assert.ok(set.WritableSpaceCritical.share);
+        assertSameAsCommand({ profile, set }, [`--profile=${profile}`, ...setFlags(set)]);
+      }
+    });
+  }
 
   test("the chart rejects the thresholds that rules --set rejects", () => {
     for (const { alert, key, min, max } of thresholds) {
@@ -299,6 +308,40 @@ describe("AlertmanagerConfig", () => {
       const routed = run("amtool", ["config", "routes", "test", `--config.file=${config}`, ...pairs]);
       assert.equal(routed.stdout.trim(), expected[labels.severity], alert);
     }
+  });
+
+  test("with the steps of docs/deploy.md, a lost quorum behind a disk page opens its own incident", async (context) => {
+    const events = [];
+    const pager = createServer(async (request, response) => {
+      events.push(await json(request));
+      response.end();
+    }).listen(0, "127.0.0.1");
+    context.after(() => pager.close());
+    await once(pager, "listening");
+
+    const objects = render(...parse(documentedValues.join("")));
+    const { metadata, spec } = ofKind(objects, "AlertmanagerConfig")[0];
+    const ours = { ...toAlertmanagerFormat(spec.route), continue: true };
+    ours.matchers.push(`namespace = "${metadata.namespace}"`);
+    const url = `http://127.0.0.1:${pager.address().port}/`;
+    const receivers = spec.receivers.map(({ name, pagerdutyConfigs }) => ({ name, pagerduty_configs: pagerdutyConfigs?.map(() => ({ url, routing_key: "key" })) }));
+    // The defaults of kube-prometheus-stack. The operator puts the route of an AlertmanagerConfig first.
+    const config = writeJson({
+      route: { receiver: "null", group_by: ["namespace"], group_wait: "30s", group_interval: "5m", repeat_interval: "12h", routes: [ours, { receiver: "null", matchers: ["alertname = Watchdog"] }] },
+      inhibit_rules: [{ source_matchers: ["severity = critical"], target_matchers: ["severity =~ warning|info"], equal: ["namespace", "alertname"] }],
+      receivers: [{ name: "null" }, ...receivers],
+    });
+    const address = `127.0.0.1:${(await findFreePorts(1))[0]}`;
+    const flags = [`--config.file=${config}`, `--storage.path=${work}/alerts`, `--web.listen-address=${address}`, "--cluster.listen-address="];
+    context.after(startProcess("prometheus-alertmanager", flags, join(work, "alertmanager.log")));
+
+    for (const [index, alertname] of ["ClustermgrDiskBroken", "ClustermgrQuorumDown"].entries()) {
+      const { labels } = alertsOf(ofKind(objects, "PrometheusRule")[0].spec).find((rule) => rule.alert === alertname);
+      const pairs = Object.entries({ ...labels, alertname, cluster: "cubefs", cubefs_cluster: "cubefs" }).map((pair) => pair.join("="));
+      await eventually(() => run("amtool", ["alert", "add", `--alertmanager.url=http://${address}`, ...pairs]));
+      await eventually(() => assert.match(events[index].payload.summary, new RegExp(`FIRING:1.*${alertname}`)));
+    }
+    assert.notEqual(events[0].dedup_key, events[1].dedup_key);
   });
 
   test("alerts/alertmanager-config.yaml is up to date", () => {
@@ -420,13 +463,12 @@ describe("API server", () => {
 
   test("the values and the command of docs/deploy.md install the exporter with its rules", () => {
     const document = readFileSync("docs/deploy.md", "utf8");
-    const values = /```yaml\n(.*?)```/s.exec(document)[1];
-    assert.ok(values.trimEnd().split("\n").length <= 10, "the values have more than ten lines");
-    writeFileSync(join(work, "values.yaml"), values);
+    assert.ok(documentedValues[0].trimEnd().split("\n").length <= 10, "the values have more than ten lines");
+    writeFileSync(join(work, "values.yaml"), documentedValues.join(""));
     const args = /^helm (install .*)$/m.exec(document)[1].split(" ");
     run("helm", args.map((arg) => (arg === "values.yaml" ? join(work, arg) : arg)));
     const installed = names(listObjects("monitoring"));
-    for (const kind of ["Deployment", "ServiceMonitor", "PrometheusRule"]) assert.ok(installed.includes(`${kind}/clustermgr-exporter`), kind);
+    for (const kind of ["Deployment", "ServiceMonitor", "PrometheusRule", "AlertmanagerConfig"]) assert.ok(installed.includes(`${kind}/clustermgr-exporter`), kind);
   });
 
   test("the kustomizations and the AlertmanagerConfig are accepted under the restricted profile", () => {

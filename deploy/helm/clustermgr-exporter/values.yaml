@@ -41,7 +41,7 @@ persistence:
 # Changes to the alert rules, named like the flags of `clustermgr-exporter rules`. They apply to the PrometheusRule and
 # to the exporter, so that the status page shows the same alerts as Prometheus.
 rules:
-  profile: classic # compact works with any Alertmanager
+  profile: classic # use compact for a new site
   watchdog: false # adds it to the compact rules
   set: {} # for example { NoQuorumMargin: { for: 15m }, WritableSpaceRunway: { days: 60 } }
   drop: [] # for example [TaskSwitchOff]
@@ -66,7 +66,7 @@ prometheusRule:
   enabled: false
   labels: {}
 
-# The routes and inhibitions of alerts/alertmanager.example.yaml. Each receiver is written as in an AlertmanagerConfig,
+# The Alertmanager routes that the rules of rules.profile need. Each receiver is written as in an AlertmanagerConfig,
 # without its name: { webhookConfigs: […] }. pages and tickets are required.
 alertmanagerConfig:
   enabled: false

@@ -28,6 +28,7 @@ internal static class DirectRules
         "ClustermgrExporterAbsent",
         "ClustermgrShardMismatch",
         "ClustermgrLabelClash",
+        "ClustermgrNameClash",
         "ClustermgrScrapeTooSlow",
     ];
 

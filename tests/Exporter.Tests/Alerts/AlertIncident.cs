@@ -72,6 +72,9 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>An optional incident that happens in a second cluster at the same time.</summary>
     public AlertIncident? Also { get; init; }
 
+    /// <summary>Whether this second cluster has the name of the first.</summary>
+    public bool IsNamesake { get; init; }
+
     /// <summary>The alert whose threshold this incident almost reaches, or null if there is none.</summary>
     public string? JustBelow { get; init; }
 

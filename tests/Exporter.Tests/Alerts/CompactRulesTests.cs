@@ -70,6 +70,22 @@ public sealed class CompactRulesTests
         );
     }
 
+    /// <summary>The other groups of the file may not run before the vote is gone.</summary>
+    [Fact]
+    public void TheGroupOfThePagesHoldsAPageThatHadOnlyOneVote()
+    {
+        var text = AlertFiles.Text("alerts/clustermgr-compact.rules.yaml");
+        var group = text[..text.IndexOf("- name: clustermgr-records", StringComparison.Ordinal)];
+        var input = new InputSeries(TimeSpan.FromSeconds(15));
+        input.Add([new("""clustermgr_page{cluster="prod",page="disk_broken",subject="disk 5"}""", "1")]);
+        input.Add([]);
+        input.Add([]);
+
+        var page = Assert.Single(input.Evaluate(AlertRules.Parse(group, "pages")).Pages);
+
+        Assert.Equal(TimeSpan.FromSeconds(30), page.To);
+    }
+
     [Fact]
     public void AReplicaThatLosesItsOwnPathToTheAccessServicePagesNobody()
     {

@@ -188,7 +188,15 @@ public sealed class FailingClientsTests
     [InlineData(50, 25, "several clusters")]
     [InlineData(50, 49, "c49")]
     [InlineData(1, 0, "c0")]
-    public void ClustersThatLoseTheirExporterTogetherAreOnePage(int clusters, int left, string name)
+    [InlineData(2, 0, "c0", 2)]
+    [InlineData(50, 30, "c30", 20)]
+    [InlineData(21, 0, "all clusters")]
+    public void MoreThanTwentyClustersThatLoseTheirExporterAreOnePage(
+        int clusters,
+        int left,
+        string name,
+        int count = 1
+    )
     {
         var input = new InputSeries(TimeSpan.FromMinutes(1));
         for (var minute = 0; minute < 20; minute++)
@@ -204,9 +212,10 @@ public sealed class FailingClientsTests
             );
         }
 
-        var page = Assert.Single(input.Evaluate(Matrix.Compact).Pages);
+        var pages = input.Evaluate(Matrix.Compact).Pages;
 
-        Assert.Equal(("ExporterAbsent", name), (page.Alert, page.GetLabel("cluster")));
+        Assert.Equal(Enumerable.Repeat("ExporterAbsent", count), pages.Select(page => page.Alert));
+        Assert.Contains(name, pages.Select(page => page.GetLabel("cluster")));
     }
 
     [Fact]

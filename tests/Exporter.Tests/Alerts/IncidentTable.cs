@@ -148,6 +148,7 @@ internal static class IncidentTable
             {
                 Paging = new() { Delays = incident.Paging.Delays.Add(PageTrigger.Find(value)!, TimeSpan.FromHours(1)) },
             },
+            "namesake" => incident with { IsNamesake = true },
             "access" => incident with { Access = true },
             "canary" => incident with { Canary = true },
             "simulated" => incident with { Simulated = true },

@@ -40,9 +40,7 @@ internal static class Matrix
                             incident.Watching,
                             whenWorse: registry => Answers[incident.Name] = Web.ApiAnswers.Take(registry)
                         );
-                        return incident.Also is { } also
-                            ? series.Beside(IncidentRun.Play(also, also.Watching, "second"))
-                            : series;
+                        return incident.Also is { } also ? series.Beside(PlaySecond(also)) : series;
                     })
             )
             .Value;
@@ -69,6 +67,11 @@ internal static class Matrix
                 .MaxBy(other => other.Length)!;
         return HealthyInputs.GetOrAdd(longest.Name, _ => new(() => PlayHealthy(longest))).Value;
     }
+
+    private static InputSeries PlaySecond(AlertIncident second) =>
+        IncidentRun
+            .Play(second, second.Watching, "second")
+            .Renamed(series => second.IsNamesake ? series.Replace("cluster=\"second\"", "cluster=\"prod\"") : series);
 
     private static InputSeries PlayHealthy(AlertIncident like) =>
         IncidentRun.Play(

@@ -8,7 +8,7 @@ BrokenInTwoIdcs:
 ExpiredSurge:
   share: { before: ">= ", min: 0.01, max: 1 }
 WritableSpaceCritical:
-  share: { before: "writable:ratio < ", min: 0.001, max: 0.5 }
+  share: { before: " < ", min: 0.001, max: 0.5 }
   days: { before: "< ", after: " * 86400", min: 0.1, max: 30 }
 RepairStalled:
   seconds: { before: ") > ", min: 60, max: 604800 }
@@ -29,5 +29,7 @@ CertificateExpires:
   days: { before: "< ", after: " * 86400", min: 0.1, max: 365 }
 ExporterCertificateExpires:
   days: { before: "< ", after: " * 86400", min: 0.1, max: 365 }
+ExporterAbsent:
+  clusters: { before: ":count > ", min: 3, max: 100000, whole: true }
 StaleData:
   seconds: { before: "[1m])) > ", min: 60, max: 86400 }

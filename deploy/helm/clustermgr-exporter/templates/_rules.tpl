@@ -8,7 +8,6 @@
 {{- end }}
 {{- $changes := .Values.rules }}
 {{- if eq $changes.profile "compact" }}
-  {{- if .Values.alertmanagerConfig.enabled }}{{ fail "the compact rules need no alertmanagerConfig: turn it off, or set rules.profile to classic" }}{{ end }}
   {{- $watchdog := last (last $file.groups).rules }}
   {{- $file = .Files.Get "files/clustermgr-compact.rules.yaml" | fromYaml }}
   {{- if $changes.watchdog }}{{ $_ := set (last $file.groups) "rules" (append (last $file.groups).rules $watchdog) }}{{ end }}
@@ -125,7 +124,7 @@
 {{- $after := $threshold.after | default "" | regexQuoteMeta | default "$" }}
 {{- $pattern := printf "(?m)(%s)[0-9.]+(%s)" (regexQuoteMeta $threshold.before) $after }}
 {{- if ne (len (regexFindAll $pattern $rule.expr -1)) 1 }}
-  {{- fail (printf "%s: files/thresholds.yaml does not match the alert's expression; this is a bug in the chart" $path) }}
+  {{- fail (printf "%s: only the compact rules have this threshold; set rules.profile to compact" $path) }}
 {{- end }}
 {{- $_ := set $rule "expr" (regexReplaceAll $pattern $rule.expr (printf "${1}%s${2}" (toJson $number))) }}
 {{- end }}

@@ -25,5 +25,6 @@ internal static class RuleThresholds
         new("CertificateExpires", "days", "< ", " * 86400", 0.1, 365, "days until it expires"),
         new("ExporterCertificateExpires", "days", "< ", " * 86400", 0.1, 365, "days until it expires"),
         new("StaleData", "seconds", "[1m])) > ", "\n", 60, 86400, "seconds"),
+        new("ExporterAbsent", "clusters", ":count > ", "\n", 3, 100_000, "clusters, compact rules", Whole: true),
     ];
 }

@@ -22,7 +22,7 @@ internal static class RulesCommand
         );
         var profile = Flag.Word(
             "--profile=NAME",
-            "compact works with any Alertmanager; classic needs the example's routes (default: classic). Example: "
+            "compact is for new sites; classic needs the example's inhibitions (default: classic). Example: "
                 + "--profile=compact",
             ["classic", "compact"]
         );
@@ -247,12 +247,12 @@ internal static class RulesCommand
             values.Errors.Add($"{origin}: {error}");
             return;
         }
-        rules.Change(
-            alert,
-            block =>
-                block.WithThreshold(threshold, number)
-                ?? throw new InvalidOperationException($"{alert} has no {key} in its expression")
-        );
+        if (rules.Get(alert).WithThreshold(threshold, number) is not { } changed)
+        {
+            values.Errors.Add($"{origin}: only the compact rules have this threshold; add --profile=compact");
+            return;
+        }
+        rules.Change(alert, _ => changed);
     }
 
     private static string? FindAlert(RuleFile rules, string name, string flag, FlagValues values)

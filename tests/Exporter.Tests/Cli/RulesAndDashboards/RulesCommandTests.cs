@@ -11,6 +11,14 @@ public sealed class RulesCommandTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
+    public void ASiteCanRaiseTheNumberOfClustersThatKeepTheirOwnExporterAbsent() =>
+        Assert.Contains(
+            "unwatched:count > 500\n",
+            Print("--profile=compact", "--set=ExporterAbsent.clusters=500"),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void RulesCommandPrintsTheShippedFilesWithoutFlags()
     {
         Assert.Equal(AlertFiles.Text(AlertFiles.Rules), Print());
@@ -218,7 +226,7 @@ public sealed class RulesCommandTests
     {
         var shipped = RuleFile.Parse(AlertFiles.Text(AlertFiles.Rules));
         Assert.All(
-            RuleThresholds.All,
+            ClassicThresholds,
             threshold =>
             {
                 Assert.Equal(threshold.Alert, shipped.Find(threshold.Alert));
@@ -388,10 +396,13 @@ public sealed class RulesCommandTests
             .. AlertFiles.AlertNames.SelectMany(alert =>
                 (string[])[$"--set={alert}.for=0s", $"--set={alert}.keep_firing_for=2h30m"]
             ),
-            .. RuleThresholds.All.Select(threshold =>
+            .. ClassicThresholds.Select(threshold =>
                 string.Create(CultureInfo.InvariantCulture, $"--set={threshold.Alert}.{threshold.Name}={threshold.Max}")
             ),
         ]);
+
+    private static IEnumerable<RuleThreshold> ClassicThresholds =>
+        RuleThresholds.All.Where(threshold => threshold.Alert != "ExporterAbsent");
 
     private static async Task AcceptedAsync(string[] flags)
     {
