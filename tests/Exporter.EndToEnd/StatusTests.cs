@@ -118,7 +118,8 @@ public sealed class StatusTests
         using var folder = new TempFolder();
         folder.Write(
             "rules.yaml",
-            "groups: [{ name: own, rules: [{ alert: ClustermgrNoLeader, expr: clustermgr_up, labels: { severity: p1 } }] }]"
+            "groups: [{ name: own, rules: [{ alert: ClustermgrNoLeader, expr: clustermgr_up, "
+                + "labels: { severity: p1 } }] }]"
         );
         var file = folder.Write("exporter.yaml", $"{cluster.Config}rules_file: rules.yaml\npage_severities: [p1]");
         await using var exporter = await ExporterProcess.StartAsync([$"--config.file={file}"], Ct);

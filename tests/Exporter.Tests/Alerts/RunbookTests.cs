@@ -63,7 +63,7 @@ public sealed partial class RunbookTests
             AlertFiles
                 .Alerts.Where(alert => alert.Map("labels").Text("severity") == "page")
                 .Select(alert => alert.Text("alert"))
-                .Concat(AlertFiles.CompactPages)
+                .Union(Matrix.Compact.All.Where(rule => rule.Severity == "critical").Select(rule => rule.Name))
                 .Order(),
             chinese.Select(entry => entry.Title).Order()
         );
