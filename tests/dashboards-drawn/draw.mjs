@@ -24,7 +24,8 @@ async function play(world) {
     const began = Date.now();
     for (const [at, cluster, line] of lines) {
       await new Promise((resolve) => setTimeout(resolve, began + at * 1000 - Date.now()));
-      world.type(`demo-${Clusters.findIndex(({ name }) => name === cluster) + 1} ${line}`);
+      if (line === 'stop the exporter') world.stopOwnExporter();
+      else world.type(`demo-${Clusters.findIndex(({ name }) => name === cluster) + 1} ${line}`);
       console.log(`  ${cluster}: ${line}`);
     }
     for (const [what, query] of until) {
@@ -59,13 +60,15 @@ async function draw(drawing, world, span) {
   let faults = 0;
   mkdirSync(Folder, { recursive: true });
   for (const { name, mode, expand, scale, ...situation } of Pictures) {
-    const { width, height, errors } = await drawing.draw(dashboards[situation.dashboard], {
+    const { width, height, errors, empty, text } = await drawing.draw(dashboards[situation.dashboard], {
       world,
       ...span,
       cluster: situation.cluster,
       mode,
       expand,
     });
+    if (situation.isComplete) errors.push(...empty.map((title) => `${title} is empty`));
+    if (situation.shows?.test(text) === false) errors.push(`it does not show ${situation.shows}`);
     errors.forEach((error) => console.log(`FAILED ${name}: ${error}`));
     faults += errors.length;
     if (!updates) continue;

@@ -1,11 +1,13 @@
 // Defines the simulated clusters, the faults that are injected into them, and the pictures to draw.
 
 export const Clusters = [
-  { name: 'healthy', scenario: 'healthy', canary: true, config: ['    tasks: { disk_repair: enabled }'] },
+  { name: 'healthy', scenario: 'healthy' },
   { name: 'quorum-lost', scenario: 'healthy' },
-  { name: 'repair', scenario: 'healthy' },
+  { name: 'repair', scenario: 'healthy', canary: true, config: ['    tasks: { disk_repair: enabled }'] },
   { name: 'space', scenario: 'healthy' },
   { name: 'blind', scenario: 'healthy' },
+  { name: 'hung-disk', scenario: 'healthy' },
+  { name: 'dead-exporter', scenario: 'healthy', hasOwnExporter: true },
 ];
 
 /** The faults to inject, in two phases. Each entry of `lines` is [seconds into the phase, cluster, demo command], and a
@@ -15,6 +17,7 @@ export const Story = [
   {
     lines: [
       [0, 'space', 'fill 8000'],
+      [10, 'hung-disk', 'io 5 hung'],
       [15, 'quorum-lost', 'kill 1'],
       [15, 'quorum-lost', 'kill 2'],
       [15, 'blind', 'kill 1'],
@@ -23,8 +26,11 @@ export const Story = [
       [20, 'healthy', 'transfer 2'],
       [21, 'healthy', 'transfer 3'],
       [30, 'repair', 'switch balance Enable'],
+      [45, 'dead-exporter', 'stop the exporter'],
     ],
     until: [
+      ['the hung disk pages', 'count(ALERTS{alertname="ClustermgrDiskHung",cluster="hung-disk"})'],
+      ['the dead exporter pages', 'count(ALERTS{alertname="ClustermgrExporterAbsent",alertstate="firing"})'],
       [
         'quorum-lost and blind page',
         'count(count by (cluster) (ALERTS{alertstate="firing",severity="critical",cluster=~"quorum-lost|blind"})) == 2',
@@ -68,20 +74,18 @@ export const Story = [
   },
 ];
 
-/** The pictures to draw, each with its dashboard and selected cluster. Without a cluster, all are selected. */
+const asOpened = (cluster, shows) => ({ name: `cluster-${cluster}`, dashboard: 'cluster', cluster, mode: 'dark', scale: 0.75, shows });
+
+/** The pictures to draw, each with its dashboard and selected cluster. Without a cluster, all are selected. The text of
+ *  a picture must match `shows`, and with `isComplete` none of its panels may be empty. */
 export const Pictures = [
-  { name: 'cluster-healthy', dashboard: 'cluster', cluster: 'healthy', mode: 'dark', expand: false, scale: 0.6 },
-  {
-    name: 'cluster-quorum-lost',
-    dashboard: 'cluster',
-    cluster: 'quorum-lost',
-    mode: 'dark',
-    expand: false,
-    scale: 0.6,
-  },
+  { ...asOpened('healthy', /Nothing is broken.*No alert is firing/s), isComplete: true },
+  asOpened('quorum-lost', /ClustermgrQuorumDown.*ClustermgrMemberDown\s+127/s),
+  asOpened('hung-disk', /ClustermgrDiskHung\s+disk 5.*Disks that are not normal.*\nhung\s+5\n/s),
+  asOpened('dead-exporter', /No exporter reports this cluster.*ClustermgrExporterAbsent/s),
   { name: 'cluster-repair', dashboard: 'cluster', cluster: 'repair', mode: 'dark', expand: true, scale: 0.5 },
   { name: 'cluster-repair-light', dashboard: 'cluster', cluster: 'repair', mode: 'light', expand: true, scale: 0.5 },
   { name: 'cluster-space', dashboard: 'cluster', cluster: 'space', mode: 'dark', expand: true, scale: 0.6 },
-  { name: 'fleet', dashboard: 'fleet', mode: 'dark', expand: true, scale: 0.6 },
+  { name: 'fleet', dashboard: 'fleet', mode: 'dark', expand: true, scale: 0.6, shows: /quorum-lost.*\nrepair\n/s },
   { name: 'exporter', dashboard: 'exporter', mode: 'dark', expand: true, scale: 0.6 },
 ];

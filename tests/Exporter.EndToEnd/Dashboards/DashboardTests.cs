@@ -87,13 +87,13 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     {
         ExternalTool.Require("prometheus");
         var dashboard = Dashboards[name];
-        foreach (var variable in dashboard.QueryVariables)
+        foreach (var variable in dashboard.QueryVariables.Where(variable => Dashboard.Text(variable, "name") != "url"))
         {
             string[] expected = Dashboard.Text(variable, "name") switch
             {
                 "cluster" => [.. DashboardClusters.Names],
                 "idc" => ["z0", "z1", "z2"],
-                "exporter" => [.. clusters.Exporters],
+
                 "member" when name == "cluster" => [.. clusters.Members(DashboardClusters.Healthy)],
                 "member" => [.. DashboardClusters.Names.SelectMany(cluster => clusters.Members(cluster))],
                 var other => throw new InvalidOperationException($"no expected values for {other}"),
@@ -124,7 +124,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     [Theory]
     [InlineData("fleet", "Clusters", "F", "cluster", DashboardClusters.Healthy, DashboardClusters.Blind)]
     [InlineData("cluster", "Disks by IDC", "A", "idc", "z1")]
-    [InlineData("cluster", "Term", "A", "member")]
+    [InlineData("cluster", "Term and elections", "A", "member")]
     public async Task PanelShowsOnlyTheSelectedVariableValues(
         string name,
         string panel,
@@ -162,6 +162,28 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         );
     }
 
+    /// <param name="url">Null for the URL that the exporter reports.</param>
+    [Theory]
+    [InlineData("cluster", "", null)]
+    [InlineData("fleet", "", null)]
+    [InlineData("cluster", "host:8080", "http://host:8080")]
+    [InlineData("fleet", "https://example.com/clustermgr/", "https://example.com/clustermgr")]
+    public async Task LinksLeadToTheExternalUrlUnlessAnotherIsTyped(string name, string typed, string? url)
+    {
+        ExternalTool.Require("prometheus");
+        var chosen = Chosen(name, DashboardClusters.Healthy);
+        chosen = chosen with { Chosen = chosen.Chosen.Add("exporter", [typed]) };
+        var query = Dashboard.Text(Dashboards[name].Variables.Last()["query"], "query")["query_result".Length..];
+        var reported = await RunQueryAsync(
+            chosen,
+            new("", "", "last_over_time(clustermgr_exporter_url_info[1h])", true)
+        );
+
+        var links = await RunQueryAsync(chosen, new("", "", query, true));
+
+        Assert.Contains(links[0].Labels["url"], reported.Select(exporter => url ?? exporter.Labels["url"]));
+    }
+
     [Fact]
     public async Task DashboardsAnnotateAlertsAndLeaderChanges()
     {
@@ -171,7 +193,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 [
                     (
                         "cluster",
-                        "Alerts",
+                        "Pages",
                         DashboardClusters.RepairOff,
                         [("alertname", "ClustermgrRepairOffWithBrokenDisks")]
                     ),

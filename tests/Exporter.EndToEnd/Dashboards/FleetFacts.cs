@@ -72,7 +72,7 @@ internal static class FleetFacts
             .None(Blind)
             .Query("K")
             .Is(RepairOff, 2, ("title", "Degraded: disks are broken, and disk_repair is off"))
-            .None(Healthy)
+            .Is(Healthy, 0)
             .Panel("Firing alerts")
             .Within("", 4, 40, ("severity", "page"))
             .Within("", 4, 40, ("severity", "ticket"));

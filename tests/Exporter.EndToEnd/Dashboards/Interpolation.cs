@@ -48,7 +48,7 @@ internal sealed partial record Interpolation(
 
     private string Value(System.Text.Json.Nodes.JsonObject variable, string name)
     {
-        var many = variable["multi"]!.GetValue<bool>() || variable["includeAll"]!.GetValue<bool>();
+        var many = variable["multi"]?.GetValue<bool>() is true;
         if (!Chosen.TryGetValue(name, out var values))
         {
             return many

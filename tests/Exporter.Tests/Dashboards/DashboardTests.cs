@@ -32,7 +32,7 @@ public sealed class DashboardTests
         Assert.InRange(new FileInfo(PathOf(GoldenFile.GetRepositoryRoot(), name)).Length, 1, MaxBytes);
         Assert.Equal(
             ["Leader changes", "Exporter restarts"],
-            dashboard.Annotations.Select(annotation => Text(annotation, "name")).Except(["Alerts", "Pages"])
+            dashboard.Annotations.Select(annotation => Text(annotation, "name")).Except(["Alerts", "Pages", "Tickets"])
         );
     }
 
@@ -68,14 +68,24 @@ public sealed class DashboardTests
             "IDCs with lost disks",
             "Disk repair",
             "Tasks not running",
-            "Capacity",
-            "Space left at this rate",
+            "What is broken",
             "Firing alerts",
-            "Client requests",
-            "Failed requests",
+            "Members",
+            "Members over time",
         ];
         Assert.All(answers, answer => Assert.Contains(answer, seen));
     }
+
+    [Fact]
+    public void PanelsThatNeedMoreThanTheQuickStartAreInRowsThatSaySo() =>
+        Assert.All(
+            Objects(Load(GoldenFile.GetRepositoryRoot(), "cluster").Json, "panels"),
+            panel =>
+                Assert.Equal(
+                    Regex.IsMatch($"{panel}", "clustermgr_(client_requests|canary|volumes_tolerance)"),
+                    Text(panel, "title").Contains("(needs ")
+                )
+        );
 
     private static IEnumerable<string> Problems(Dashboard dashboard) =>
         [.. QueryChecks.Problems(dashboard), .. NameChecks.Problems(dashboard)];

@@ -115,14 +115,17 @@ internal static partial class NameChecks
     private static IEnumerable<string> OfVariable(JsonObject variable)
     {
         var where = $"variable {Text(variable, "name")}";
+        if (Text(variable["query"], "query").StartsWith("query_result(", StringComparison.Ordinal))
+        {
+            return OfQuery(where, Text(variable["query"], "query"), out _);
+        }
         var query = LabelValues().Match(Text(variable["query"], "query"));
         if (!query.Success)
         {
             return [$"{where}: not label_values(SELECTOR, LABEL)"];
         }
         var problems = OfQuery(where, query.Groups[1].Value, out var labels);
-        // Prometheus adds the label instance to every series.
-        return labels.Contains(query.Groups[2].Value) || query.Groups[2].Value == "instance"
+        return labels.Contains(query.Groups[2].Value)
             ? problems
             : problems.Append($"{where}: no label {query.Groups[2].Value}");
     }
@@ -141,7 +144,7 @@ internal static partial class NameChecks
     {
         var names = PromQlNames.Of(query);
         var known = names.Metrics.Where(Labels.ContainsKey).ToList();
-        labels = [.. known.SelectMany(metric => Labels[metric]), .. names.Made];
+        labels = [.. known.SelectMany(metric => Labels[metric]), .. names.Made, "job", "instance"];
         var all = labels;
         List<string> problems = [.. names.Metrics.Except(known).Select(metric => $"{where}: no metric {metric}")];
         if (names.Metrics.IsEmpty)

@@ -18,8 +18,7 @@ internal sealed partial record PromQlNames(
     {
         var replaced = Replacement().Matches(query);
         var made = replaced.Select(match => match.Groups[1].Value).ToImmutableHashSet();
-        var grouped = replaced.Select(match => match.Groups[2].Value).ToImmutableHashSet();
-
+        var grouped = replaced.Select(match => match.Groups[2].Value).ToImmutableHashSet().Remove("");
         var rest = Quoted().Replace(query, "\"\"");
         grouped = grouped.Union(
             Grouping()
@@ -45,7 +44,7 @@ internal sealed partial record PromQlNames(
         return new PromQlNames(metrics, matched, grouped, made);
     }
 
-    [GeneratedRegex("\"(\\w+)\",\\s*\"\\$\\d\",\\s*\"(\\w+)\"")]
+    [GeneratedRegex("(?<!\"),\\s*\"(\\w+)\",\\s*\"[^\"]*\",\\s*\"(\\w*)\"")]
     private static partial Regex Replacement();
 
     [GeneratedRegex("\"[^\"]*\"")]

@@ -46,7 +46,7 @@ public sealed class PublishedTypesTests
             resolution
         );
 
-        Assert.Equal((0, ""), (exit, output));
+        Assert.True((exit, output) == (0, ""), output);
     }
 
     [Fact]

@@ -10,14 +10,7 @@ internal static partial class QueryChecks
     private const int LongestQuery = 2000;
 
     /// <summary>Properties that hard-code an interval regardless of the selected time range.</summary>
-    private static readonly string[] IntervalProperties =
-    [
-        "interval",
-        "step",
-        "timeFrom",
-        "timeShift",
-        "intervalFactor",
-    ];
+    private static readonly string[] IntervalProperties = ["timeFrom", "timeShift", "intervalFactor"];
 
     public static IEnumerable<string> Problems(Dashboard dashboard) =>
         [
@@ -93,7 +86,7 @@ internal static partial class QueryChecks
     {
         var name = Text(variable, "name");
         // In Grafana, refresh = 2 means "on time range change".
-        if (variable["refresh"]?.ToString() != "2")
+        if (variable["refresh"]?.ToString() != "2" && variable["multi"]!.GetValue<bool>())
         {
             yield return $"variable {name} is not refreshed when the time range changes";
         }
@@ -107,7 +100,7 @@ internal static partial class QueryChecks
     {
         var used = new Regex($@"\$(?:{name}\b|\{{{name}[}}:])");
         return dashboard.Queries.Any(query => used.IsMatch(query.Expression))
-            || (name is "datasource" or "exporter" && used.IsMatch(dashboard.Json.ToJsonString()));
+            || (name is "datasource" or "exporter" or "url" && used.IsMatch(dashboard.Json.ToJsonString()));
     }
 
     private static IEnumerable<string> OfDashboardLink(JsonObject link)
@@ -117,7 +110,8 @@ internal static partial class QueryChecks
         {
             yield break;
         }
-        if (link["includeVars"]?.GetValue<bool>() != true || link["keepTime"]?.GetValue<bool>() != true)
+        var keepsSource = link["includeVars"]?.GetValue<bool>() == true || url.Contains("${datasource:queryparam}");
+        if (!keepsSource || link["keepTime"]?.GetValue<bool>() != true)
         {
             yield return $"link {Text(link, "title")} loses the variables or the time";
         }
@@ -160,7 +154,7 @@ internal static partial class QueryChecks
     private static partial Regex Target();
 
     // Matches links to the web pages of the selected exporter, or of the exporter in a table row.
-    [GeneratedRegex(@"^http://\$\{(exporter|__data\.fields\.exporter)\}/((runbooks)?(\?cluster=\S+)?(#\S+)?)?$")]
+    [GeneratedRegex(@"^\$\{(url|__data\.fields\.url):raw\}/((runbooks)?(\?cluster=\S+)?(#\S+)?)?$")]
     private static partial Regex Outside();
 
     // Matches variable references, except Grafana's built-in $__ variables and label_replace groups such as $1.

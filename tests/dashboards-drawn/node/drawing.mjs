@@ -56,6 +56,6 @@ export class Drawing {
 /** Returns the value that Grafana substitutes for a dashboard variable; for All, the variable's allValue. */
 function valueOf(variable, cluster, world) {
   if (variable.name === 'cluster' && cluster) return cluster;
-  if (variable.name === 'exporter') return world.exporter;
+  if (variable.name === 'url') return `http://${world.exporter}`;
   return variable.allValue || variable.query;
 }

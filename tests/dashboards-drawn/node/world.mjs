@@ -18,6 +18,7 @@ export class World {
   #processes = [];
   #folder = mkdtempSync(join(tmpdir(), 'dashboards-drawn-'));
   #demo;
+  #own;
   #said = '';
 
   static async start(clusters) {
@@ -32,7 +33,7 @@ export class World {
   }
 
   async #start(clusters) {
-    const [demoPort, exporterPort, prometheusPort] = await freePorts(3);
+    const [demoPort, exporterPort, ownPort, prometheusPort] = await freePorts(4);
     this.exporter = `127.0.0.1:${exporterPort}`;
     this.prometheus = `http://127.0.0.1:${prometheusPort}`;
     this.#demo = this.#run(Program, [
@@ -62,8 +63,8 @@ export class World {
     });
     // The exporter decides the tickets, with the classic rules.
     const tickets = this.#write('tickets.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr.rules.yaml`, 'utf8')));
-    const config = this.#write(
-      'exporter.yaml',
+    const configure = (isOwn) => this.#write(
+      `exporter-${isOwn}.yaml`,
       [
         'poll_interval: 1s',
         'timeout: 900ms',
@@ -75,7 +76,7 @@ export class World {
         `rules_file: ${tickets}`,
         'paging: { delays: { cluster_blind: 2s, quorum_lost: 1s } }',
         'clusters:',
-        ...clusters.flatMap(({ name, config, canary }, i) => [
+        ...clusters.flatMap(({ name, config, canary, hasOwnExporter = false }, i) => hasOwnExporter !== isOwn ? [] : [
           `  - name: ${name}`,
           `    members: [${members[i].join(', ')}]`,
           ...(canary ? [`    canary: { access: ['http://${access[i]}'], interval: 10s }`] : []),
@@ -84,7 +85,8 @@ export class World {
         '',
       ].join('\n'),
     );
-    this.#run(Program, [`--config.file=${config}`, `--web.listen-address=${this.exporter}`]);
+    this.#run(Program, [`--config.file=${configure(false)}`, `--web.listen-address=${this.exporter}`]);
+    this.#own = this.#run(Program, [`--config.file=${configure(true)}`, `--web.listen-address=127.0.0.1:${ownPort}`]);
     const rules = this.#write('rules.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr-compact.rules.yaml`, 'utf8')));
     const prometheus = this.#write(
       'prometheus.yaml',
@@ -92,7 +94,7 @@ export class World {
         `global: { scrape_interval: ${Scrape}s, scrape_timeout: ${Scrape}s, evaluation_interval: 1s }`,
         `rule_files: ['${rules}']`,
         'scrape_configs:',
-        `- { job_name: clustermgr, honor_labels: true, static_configs: [{ targets: ['${this.exporter}'] }] }`,
+        `- { job_name: clustermgr, honor_labels: true, static_configs: [{ targets: ['${this.exporter}', '127.0.0.1:${ownPort}'] }] }`,
         '',
       ].join('\n'),
     );
@@ -114,6 +116,11 @@ export class World {
         (await this.value('count((clustermgr_task_switch{state="unknown"} offset 3s) == 1)')) === undefined
       );
     });
+  }
+
+  /** Kills the exporter of the clusters with hasOwnExporter. */
+  stopOwnExporter() {
+    this.#own.kill('SIGKILL');
   }
 
   /** Sends a command to the demo's stdin. */

@@ -87,7 +87,7 @@ window.draw = async (dashboard, { mode, expand, ...asked }) => {
         }
       }),
     ),
-    Promise.all(dashboard.annotations.list.filter((one) => one.target).map((one) => annotationsOf(one, view))),
+    Promise.all(dashboard.annotations.list.filter((one) => one.expr).map((one) => annotationsOf(one, view))),
   ]);
   const unit = (Width + Gap) / 24;
   const place = ({ x, y, w, h }) => ({
@@ -161,5 +161,6 @@ window.draw = async (dashboard, { mode, expand, ...asked }) => {
   const blank = await settled(panels);
   const errors = [...document.querySelectorAll('[data-part=error]')].map((error) => error.textContent.slice(0, 300));
   errors.push(...blank.map(({ panel }) => `${panel.title} stays blank`));
-  return { width: Width + 2 * Margin, height: lowest + 2 * Margin, errors };
+  const empty = panels.filter(({ frames }) => frames && isEmpty(frames)).map(({ panel }) => panel.title);
+  return { width: Width + 2 * Margin, height: lowest + 2 * Margin, errors, empty, text: document.body.innerText };
 };

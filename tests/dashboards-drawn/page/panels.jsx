@@ -8,7 +8,7 @@ import {
   getFieldDisplayValues,
   ReducerID,
 } from '@grafana/data';
-import { BarGauge, BigValue, TimeSeries, useTheme2, VizRepeater } from '@grafana/ui';
+import { BigValue, TimeSeries, useTheme2, VizRepeater } from '@grafana/ui';
 import { TableNG } from '@grafana/ui/unstable';
 
 export const isEmpty = (frames) => frames.every((frame) => frame.length === 0 || frame.fields.length === 0);
@@ -22,9 +22,6 @@ export function Inside({ panel, frames, view, annotations, width, height }) {
       return <Lines {...properties} />;
     case 'table':
       return <Cells {...properties} />;
-    case 'gauge': // Grafana does not publish its gauge panel, so draw bars instead
-    case 'bargauge':
-      return <Bars {...properties} />;
     case 'state-timeline':
       return <Timeline {...properties} />;
     default:
@@ -32,14 +29,15 @@ export function Inside({ panel, frames, view, annotations, width, height }) {
   }
 }
 
-/** The placeholder for a panel without data, with the same text as Grafana's PanelDataErrorView. */
+/** The placeholder for a panel without data, with Grafana's text. Timelines and merged tables ignore noValue. */
 function Nothing({ panel }) {
+  const ignoresText = panel.type === 'state-timeline' || (panel.type === 'table' && panel.targets.length > 1);
   return (
     <div
       data-part="nothing"
       style={{ display: 'flex', alignItems: 'center', justifyContent: 'center', height: '100%' }}
     >
-      {panel.fieldConfig.defaults.noValue || 'No data'}
+      {(!ignoresText && panel.fieldConfig.defaults.noValue) || 'No data'}
     </div>
   );
 }
@@ -83,44 +81,6 @@ function Stat(properties) {
   );
 }
 
-function Bars(properties) {
-  const theme = useTheme2();
-  const { panel, width, height } = properties;
-  const { displayMode, orientation, valueMode, namePlacement, showUnfilled, text } = panel.options;
-  return (
-    <VizRepeater
-      getValues={() => valuesOf(properties, theme)}
-      getAlignmentFactors={getDisplayValueAlignmentFactors}
-      renderValue={({ value, alignmentFactors, orientation, width, height }) => (
-        <BarGauge
-          value={value.display}
-          field={value.field}
-          display={value.view?.getFieldDisplayProcessor(value.colIndex)}
-          {...{
-            width,
-            height,
-            orientation,
-            theme,
-            displayMode,
-            valueMode,
-            namePlacement,
-            showUnfilled,
-            alignmentFactors,
-            text,
-          }}
-          itemSpacing={8}
-        />
-      )}
-      source={properties.frames}
-      itemSpacing={8}
-      renderCounter={0}
-      minVizHeight={panel.options.minVizHeight}
-      minVizWidth={panel.options.minVizWidth}
-      {...{ width, height, orientation }}
-    />
-  );
-}
-
 function Lines({ panel, frames, view, annotations, width, height }) {
   const theme = useTheme2();
   return (
@@ -144,7 +104,7 @@ function Lines({ panel, frames, view, annotations, width, height }) {
 /** Draws annotations on a plot. Grafana's own annotation plugin is not published. */
 function marks(config, annotations, theme) {
   config.addHook('draw', (plot) => {
-    for (const { at, color } of annotations) {
+    for (const { at, end, color } of annotations) {
       const x = plot.valToPos(at, 'x', true);
       if (x < plot.bbox.left || x > plot.bbox.left + plot.bbox.width) continue;
       plot.ctx.save();
@@ -154,6 +114,9 @@ function marks(config, annotations, theme) {
       plot.ctx.moveTo(x, plot.bbox.top);
       plot.ctx.lineTo(x, plot.bbox.top + plot.bbox.height);
       plot.ctx.stroke();
+      plot.ctx.globalAlpha = 0.1;
+      plot.ctx.fillStyle = plot.ctx.strokeStyle;
+      plot.ctx.fillRect(x, plot.bbox.top, plot.valToPos(end, 'x', true) - x, plot.bbox.height);
       plot.ctx.restore();
     }
   });
@@ -180,6 +143,9 @@ function Cells({ panel, frames, view, width, height }) {
 /** A simplified state timeline: one row per series, and one box per period with a constant value. */
 function Timeline({ panel, frames, view, width, height }) {
   const theme = useTheme2();
+  if (panel.fieldConfig.defaults.color.mode === 'thresholds' && panel.options.mergeValues) {
+    throw new Error(`${panel.title}: Grafana would show the labels of thresholds instead of the mappings`);
+  }
   const names = Math.min(170, width / 3);
   const rows = frames.flatMap((frame) => {
     const time = frame.fields.find((field) => field.type === FieldType.time);

@@ -16,8 +16,6 @@ export function interpolate(text, view) {
     __range_s: `${range}`,
     ...view.variables,
   };
-  // The forecast of free space needs six hours of data. The simulation has less, so use the displayed range.
-  text = text.replace('offset 6h', 'offset $__range').replace('/ 21600', '/ $__range_s');
   // Leave unknown names unchanged, such as the $1 of label_replace.
   return text.replace(/\$\{(\w+)(?::\w+)?\}|\$(\w+)/g, (whole, braced, plain) => known[braced ?? plain] ?? whole);
 }
@@ -70,7 +68,7 @@ function seriesOf(target, { labels, samples }, step) {
 
 /** Formats the legend of a series. Without a format, Grafana shows the metric name and the labels. */
 function legend(format, labels) {
-  if (format && format !== '__auto') return format.replace(/\{\{\s*(\w+)\s*\}\}/g, (_, label) => labels[label] ?? '');
+  if (format && format !== '__auto') return format.replace(/\{\{\s*(\w+)\s*\}\}/g, (_, label) => labels[label] || label);
   const { __name__: metric = '', ...own } = labels;
   return `${metric}{${Object.entries(own)
     .map(([label, value]) => `${label}="${value}"`)
@@ -100,20 +98,23 @@ function tableOf(target, queries, series) {
   });
 }
 
-/** Returns the times at which an annotation's query had a value. As in Grafana, consecutive samples become one mark
- *  with an end time. */
+/** Returns the regions of an annotation. As in Grafana, times that are at most one step apart become one region. */
 export async function annotationsOf(annotation, view) {
   const [from, to] = [Math.round(view.from / 1000), Math.round(view.to / 1000)];
   const step = Math.max(view.scrape, Math.round((to - from) / Points));
   const result = await ask(view, 'query_range', {
-    query: interpolate(annotation.target.expr, view),
+    query: interpolate(annotation.expr, view),
     start: from,
     end: to,
     step,
   });
-  return result.flatMap(({ values }) =>
-    values
-      .filter(([at, value], i) => Number(value) > 0 && (i === 0 || at - values[i - 1][0] > step))
-      .map(([at]) => ({ at: at * 1000, color: annotation.iconColor })),
-  );
+  return result.flatMap(({ values }) => {
+    const regions = [];
+    for (const [time, value] of values.filter(([, value]) => Number(value) > 0)) {
+      const at = annotation.useValueForTime ? Number(value) : time * 1000;
+      if (regions.at(-1)?.end + step * 1000 >= at) regions.at(-1).end = at;
+      else regions.push({ at, end: at, color: annotation.iconColor });
+    }
+    return regions;
+  });
 }

@@ -65,6 +65,8 @@ type AnyPanel =
 /** The properties that the Prometheus data source reads, in addition to those of all annotations. */
 type PrometheusAnnotation = Omit<Json<AnnotationQuery>, 'target'> & {
   target: { expr: string; interval: string; refId: string };
+  expr: string;
+  step: string;
   tagKeys: string;
   textFormat: string;
   titleFormat: string;
