@@ -122,7 +122,8 @@ internal static class ClusterDashboardFacts
                 ("severity", "ticket"),
                 ("task", "balance")
             )
-            .None(Healthy)
+            .Is(Healthy, 0, ("note", "No alert is firing"))
+            .None("unknown")
             .Panel("Members")
             .Is(Hung, 0, hung)
             .Is(Hung, 1, leader)
