@@ -19,7 +19,7 @@ fi
 play_copy() {
   local copy=tests/Exporter.Tests/bin/explored
   rm -rf "$copy" && cp -r tests/Exporter.Tests/bin/Release/net10.0 "$copy" &&
-    DOTNET_GCgen0size=0x4000000 nice dotnet "$copy/Exporter.Tests.dll" -noColor -class ClustermgrExporter.Tests.Explored.ExploredTests
+    DOTNET_GCgen0size=0x4000000 nice dotnet "$copy/Exporter.Tests.dll" -noColor -class '*.ExploredTests' -class '*.ExploredPagesTests'
 }
 
 check "build" "${short_lived[@]}" dotnet build tests/Exporter.Tests -c Release -v quiet || finish

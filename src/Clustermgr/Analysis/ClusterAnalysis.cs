@@ -36,7 +36,7 @@ public sealed class ClusterAnalysis
         _diagnosis = new(() => new(Volumes, Clients, Whole == this ? null : Whole.Diagnosis));
         _found = new(() => IncidentFinder.Find(Diagnosis));
         _incidents = new(() => LeadingIncident.AddSecondFault(LeadingIncident.Hold(Diagnosis, FoundIncidents)));
-        _paging = new(() => new Pager(Diagnosis, Memory.Paging).Decide(FoundIncidents));
+        _paging = new(() => new Pager(Diagnosis, FoundIncidents, Memory.Paging).Decide());
     }
 
     /// <summary>Continues from stages that have run already.</summary>

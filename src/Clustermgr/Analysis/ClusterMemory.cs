@@ -1,8 +1,8 @@
+using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Configuration;
 using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis;
@@ -39,6 +39,9 @@ public sealed record ClusterMemory
     /// <summary>The requests through all measured access services.</summary>
     public TrafficWindow Requests { get; init; } = TrafficWindow.None;
 
+    internal IReadOnlyDictionary<string, (RequestVerdict Writes, RequestVerdict Reads)> Verdicts { get; init; } =
+        ImmutableDictionary<string, (RequestVerdict, RequestVerdict)>.Empty;
+
     public Traffic TotalRequests { get; init; }
     public bool IsAnyVolumeUnreadable { get; init; }
 
@@ -48,17 +51,4 @@ public sealed record ClusterMemory
 
     /// <summary>The conditions that were true in the last round, or have been unknown since they were true.</summary>
     public ImmutableArray<PastCondition> Conditions { get; init; } = [];
-
-    /// <summary>Whether a fault has lasted for the delay of its page.</summary>
-    public bool HasLasted(PageTrigger trigger, PagingSettings settings)
-    {
-        foreach (var timer in Paging.Timers)
-        {
-            if (timer.Trigger == trigger && (timer.Held >= settings.GetDelay(trigger) || Paging.IsOpen(timer.Key)))
-            {
-                return true;
-            }
-        }
-        return IsOneOffCheck;
-    }
 }

@@ -39,6 +39,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             Leading = LeadingIncident.Remember(last.Diagnosis, last.Incidents),
             FailedPercent = (last.Clients.Writes?.FailedPercent, last.Clients.Reads?.FailedPercent),
             Requests = last.Clients.Requests.Window,
+            Verdicts = last.Clients.Requests.Verdicts,
             TotalRequests = last.Clients.Requests.Total,
             IsAnyVolumeUnreadable = last.Volumes.Risk.Worst?.Left < 0,
             Paging = last.Paging,

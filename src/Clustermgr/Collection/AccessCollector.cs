@@ -14,7 +14,7 @@ public sealed class AccessCollector(
     SteadyClock clock
 )
 {
-    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Interval = TrafficWindow.Interval;
 
     private static readonly TimeSpan OneOffWindow = TimeSpan.FromSeconds(2);
 
@@ -31,7 +31,7 @@ public sealed class AccessCollector(
             (AccessRecord access) => ReadAsync(access, began, lists, ct),
             ct
         );
-        state.Apply(before => before with { At = clock.Now, Access = new([.. read]) });
+        state.Apply(before => before with { At = clock.Now, Access = before.Access with { All = [.. read] } });
         return true;
     }
 

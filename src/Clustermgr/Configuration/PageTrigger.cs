@@ -72,13 +72,16 @@ public sealed class PageTrigger
     };
     public static readonly PageTrigger CanaryFails = new(0, "the canary has already failed twice");
     public static readonly PageTrigger RequestsFail = new(
-        45,
-        "longer than a burst of errors. Bursts less than two minutes apart add up"
+        40,
+        "a burst of this length never pages: see [failing requests](#failing-requests)"
     )
     {
         Tolerance = TimeSpan.FromMinutes(2),
     };
-    public static readonly PageTrigger AccessDown = new(45, "longer than the restart of an access service");
+    public static readonly PageTrigger AccessDown = new(
+        45,
+        "longer than a restart. With a `dns+` name it is a minute more, because DNS lists a replaced pod for a while"
+    );
     public static readonly PageTrigger ClientsCannotWrite = new(
         75,
         "for failures inferred from the members. It does not begin again if another cause is blamed meanwhile"

@@ -422,7 +422,7 @@ public static class Messages
     public static Message FindDisk(Message hosts) =>
         Of($"On {hosts}, search the kernel log and the blobnode's log for errors: they name the disk.");
 
-    public static Message AccessFailsAlone(string access) => Of($"only access service {access} fails");
+    public static Message AccessFailsAlone(string access) => Of($"access service {access} fails, while others work");
 
     public static Message ConnectAccess(Message names) =>
         Of($"Restore connectivity from access service {names} to the blobnodes, or take it out of the load balancer.");
@@ -449,7 +449,7 @@ public static class Messages
         Of($"{access} does not count successful requests: remove metrics_filter from its auditlog");
 
     public static Message AccessIsShared(string access) =>
-        Of($"{access} serves several clusters, and does not count them separately: use a canary");
+        Of($"{access} serves several clusters, so its requests can page, but are not in the rates");
 
     public static Message AccessOfOtherCluster(string access) => Of($"{access} does not serve this cluster");
 

@@ -4,7 +4,7 @@ namespace Clustermgr.Sources;
 public readonly record struct RequestCount(long Succeeded, long Failed)
 {
     /// <summary>Fewer failures prove nothing, whatever their share.</summary>
-    private const int MinFailures = 10;
+    internal const int MinFailures = 10;
 
     public long All => Succeeded + Failed;
 

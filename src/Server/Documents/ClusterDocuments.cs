@@ -3,6 +3,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using ClustermgrExporter.Polling;
 
@@ -83,14 +84,16 @@ internal class ClusterSummary(ClusterStatus status, int maxFindings, string runb
     public RequestsDocument Requests => new(Analysis.Clients.Requests);
 
     public IEnumerable<OpenPageDocument> OpenPages =>
-        Analysis.Paging.Open.Select(open => new OpenPageDocument(
+        from open in Analysis.Paging.Open
+        let text = PageText.Create(open, Analysis.Snapshot)
+        select new OpenPageDocument(
             LabelNames.ToLabel(open.Key.Kind),
             open.Key.Subject,
-            open.Title,
-            open.Advice,
+            text.Title,
+            text.Advice,
             JsonText.FormatTime(Analysis.Snapshot.ToWallClock(open.Since)),
-            !open.IsUnknown
-        ));
+            open.State != PageState.Held
+        );
 
     public IEnumerable<FindingDocument> Findings =>
         status

@@ -60,7 +60,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
             && (
                 alert.FindCondition(Analysis) is { } condition
                     ? Analysis.Diagnosis.GetState(condition) == ConditionState.No
-                    : FindPage(alert) is { IsRecovered: true }
+                    : FindPage(alert) is { State: PageState.Recovering or PageState.Resolved }
             )
         );
 

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 
@@ -70,7 +71,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         : rules.Failure.Length > 0 ? UiMessages.RuleFailed(rules.Failure)
         : !isNothingFound ? null
         : status.Analysis is { Incidents.IsEmpty: true, Paging.Open: var pages }
-        && pages.FirstOrDefault(page => page.IsUnknown) is { } held
+        && pages.FirstOrDefault(page => page.State == PageState.Held) is { } held
             ? UiMessages.PageIsHeld($"{held.Key.Kind}")
         : sidecar && status.Snapshot.LinearizableReadUp is false ? UiMessages.NoQuorumUnpolled
         : !sidecar && status.Analysis is { Raft.Leader.Up: true, Raft.QuorumMargin: null, Raft.Peers.IsEmpty: false }

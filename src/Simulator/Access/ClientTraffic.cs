@@ -10,7 +10,10 @@ internal sealed class ClientTraffic(SimulationState state)
     /// <summary>Writes a second through each access service, and as many reads.</summary>
     public double PerSecond { get; set; }
 
-    /// <summary>The writes and reads of all clients so far, whether a process has counted them or not.</summary>
+    /// <summary>The share of writes that fail even in a healthy cluster.</summary>
+    public double BackgroundShare { get; set; }
+
+    /// <summary>All requests so far, counted by a process or not, and those that failed by a fault.</summary>
     public (long All, long Failed) Total { get; private set; }
 
     public void Restart(string host)
@@ -26,8 +29,9 @@ internal sealed class ClientTraffic(SimulationState state)
     public void Send(string host, double failedWrites, double failedReads, bool isServed)
     {
         var clients = _clients.GetValueOrDefault(host) ?? (_clients[host] = new() { At = state.Now });
-        var (requests, writes, reads) = clients.Advance(state.Now, PerSecond, failedWrites, failedReads);
-        Total = (Total.All + (2 * requests), Total.Failed + writes + reads);
+        var share = Math.Max(failedWrites, BackgroundShare);
+        var (requests, writes, reads) = clients.Advance(state.Now, PerSecond, share, failedReads);
+        Total = (Total.All + (2 * requests), Total.Failed + (failedWrites > 0 ? writes : 0) + reads);
         if (!isServed)
         {
             return;

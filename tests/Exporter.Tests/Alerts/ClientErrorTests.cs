@@ -10,13 +10,9 @@ public sealed class ClientErrorTests
     [InlineData(
         "process ACCESS stranded z1",
         "SomeClientsFail",
-        "% of writes fail: only access service 10.4.1.1:9500 fails"
+        "% of writes fail: access service 10.4.1.1:9500 fails"
     )]
-    [InlineData(
-        "access shared on; 2:00 process ACCESS stranded z1",
-        "SomeClientsFail",
-        "only access service 10.4.1.1:9500"
-    )]
+    [InlineData("access shared on; 2:00 process ACCESS stranded z1", "SomeClientsFail", "access service 10.4.1.1:9500")]
     [InlineData("service ACCESS off z1", "SomeClientsFail", "10.4.1.1:9500")]
     [InlineData("process ACCESS hung z1", "SomeClientsFail", "10.4.1.1:9500")]
     [InlineData("service PROXY off z1", "SomeClientsFail", "proxies in z1")]
@@ -47,7 +43,7 @@ public sealed class ClientErrorTests
         var pages = input.GetSentPages(Matrix.Compact);
         Assert.Equal([page], pages.Select(sent => sent.Alert).Distinct());
         Assert.Contains(title, pages[0].FirstTitle, StringComparison.Ordinal);
-        Assert.All(pages, sent => Assert.True(sent is { From: <= 120 + 80, To: > 480 and <= 480 + 120 }, $"{sent}"));
+        Assert.All(pages, sent => Assert.True(sent is { From: <= 120 + 80, To: > 480 and <= 480 + 150 }, $"{sent}"));
     }
 
     [Theory]
@@ -58,7 +54,6 @@ public sealed class ClientErrorTests
         "2:00 service ACCESS off z0; 2:30 service ACCESS on; 2:40 service ACCESS off z1; 3:10 service ACCESS on"
     )]
     [InlineData("0:00 access balanced on; 2:00 access erratic on")]
-    [InlineData("0:00 access shared on; 2:00 access erratic on")]
     [InlineData("2:00 readonly 1 on; 2:00 readonly 2 on; 2:00 readonly 3 on")]
     [InlineData("1:00 process BLOBNODE overloaded")]
     [InlineData("2:00 exporter 1 blind 10.4.1.1:9500", "twice")]

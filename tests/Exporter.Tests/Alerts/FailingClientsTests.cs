@@ -1,3 +1,5 @@
+using Clustermgr.Analysis.Paging;
+using ClustermgrExporter.Documents;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 
@@ -30,8 +32,19 @@ public sealed class FailingClientsTests
         "1:00 service PROXY off z0; 13:00 failures 100",
         "SomeClientsFail proxies of z0 3, SomeClientsFail requests 12, AllClientsFail requests 15"
     )]
-    [InlineData("1:00 failures 8; 13:00 failures 100", "SomeClientsFail requests 3, AllClientsFail requests 15")]
-    [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3, SomeClientsFail requests 11")]
+    [InlineData("1:00 failures 8; 13:00 failures 100", "SomeClientsFail requests 4, AllClientsFail requests 15")]
+    [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3")]
+    [InlineData("1:00 failures 100; 11:30 failures 0", "AllClientsFail requests 3")]
+    [InlineData("1:00 kill 2 3; 4:00 start 2 3", "QuorumDown  2")]
+    [InlineData("0:01 traffic 0.5; 0:01 noise 2; 1:00 kill 2 3; 6:00 start 2 3", "QuorumDown  2")]
+    [InlineData(
+        "1:00 service PROXY off; 4:00 service PROXY on z1",
+        "AllClientsFail all proxies 3, SomeClientsFail requests 13"
+    )]
+    [InlineData(
+        "1:00 service ACCESS off z0; 3:00 failures 100",
+        "SomeClientsFail 10.4.0.1:9500 3, AllClientsFail requests 5"
+    )]
     [InlineData("1:00 service PROXY off", "AllClientsFail all proxies 3, AllClientsFail requests 12")]
     public void EachChangeForTheWorsePages(string steps, string expected)
     {
@@ -84,10 +97,15 @@ public sealed class FailingClientsTests
     {
         HashSet<string> advice = [];
 
-        Watch(8, steps, (_, analysis) => advice.UnionWith(analysis.Paging.Open.Select(page => page.Advice)));
+        Watch(
+            8,
+            steps,
+            (_, analysis) =>
+                advice.UnionWith(analysis.Paging.Open.Select(page => PageText.Create(page, analysis.Snapshot).Advice))
+        );
 
         Assert.NotEmpty(advice);
-        Assert.All(advice, text => Assert.StartsWith(expected, text, StringComparison.Ordinal));
+        Assert.All(advice, text => Assert.Contains(expected, text, StringComparison.Ordinal));
     }
 
     [Theory]
@@ -119,6 +137,75 @@ public sealed class FailingClientsTests
 
         Assert.NotEmpty(pages);
         Assert.All(pages, page => Assert.Null(page.To));
+    }
+
+    [Fact]
+    public void ThePageOfACauseEndsWithItAlthoughTheWritersHaveGivenUp()
+    {
+        var page = Assert.Single(Play(20, "1:00 hang 3; 5:00 traffic 0; 6:00 resume 3").GetSentPages(Matrix.Compact));
+
+        Assert.InRange(page.To ?? 0, 7 * 60, 9 * 60);
+    }
+
+    [Fact]
+    public void FailuresThroughSharedServicesPageAndSaySo()
+    {
+        var analysis = Watch(3, "0:00 access shared on; 1:00 failures 100");
+
+        Assert.Contains("are shared", Assert.Single(analysis.Paging.Open).Advice, StringComparison.Ordinal);
+        Assert.Equal((ClientCan.No, 0), (analysis.Clients.Writes?.Answer, analysis.Clients.Requests.Total.All));
+    }
+
+    [Fact]
+    public void AFaultThatPausesForThreeMinutesPagesOnlyTwice() =>
+        Assert.Equal(
+            2,
+            Play(26, "1:00+5:00*5 failures 100; 3:00+5:00*5 failures 0").GetSentPages(Matrix.Compact).Count
+        );
+
+    /// <summary>The history takes the end of an outage from this answer.</summary>
+    [Fact]
+    public void ClientsCanWriteAMinuteAfterALongOutageDespiteBackgroundErrors() =>
+        Assert.Equal(
+            ClientCan.Yes,
+            Watch(13, "0:00 noise 1; 0:30 failures 100; 11:45 failures 0").Clients.Writes?.Answer
+        );
+
+    [Theory]
+    [InlineData(3, "1:00 hang 3; 2:30 resume 3", "If it returns")]
+    [InlineData(14, "0:30 kill 3; 12:00 kill 2", "This page is held")]
+    [InlineData(
+        5,
+        "1:00 process ACCESS stranded z0; 1:00 process ACCESS stranded z1; 4:00 process ACCESS none z0",
+        "10.4.0.1"
+    )]
+    public void APageWhoseFaultIsNotSeenSaysWhenItWasAndGivesNoOldOrForeignDetail(
+        int minutes,
+        string steps,
+        string advice
+    )
+    {
+        var analysis = Watch(minutes, steps);
+
+        var page = Assert.Single(analysis.Paging.Open, page => page.State != PageState.Firing);
+        var text = PageText.Create(page, analysis.Snapshot);
+        Assert.Contains("(last seen 01-01 00:", text.Title, StringComparison.Ordinal);
+        Assert.Contains(advice, text.Advice, StringComparison.Ordinal);
+        Assert.DoesNotMatch("voters|no immediate action|10.4.1.1", $"{text}");
+    }
+
+    [Fact]
+    public void SidecarsThatReturnWithTheirMembersDoNotEndThePageEarly()
+    {
+        var input = CompactRulesTests.Play(
+            9,
+            "2:00 lose 2 3; 5:00 start 2 3; 5:00 exporter 2 join; 5:00 exporter 3 join",
+            "beside"
+        );
+
+        var page = Assert.Single(input.GetSentPages(Matrix.Compact), page => page.Alert == "QuorumDown");
+
+        Assert.InRange(page.To ?? 0, 6 * 60, 7 * 60);
     }
 
     [Fact]
@@ -171,6 +258,8 @@ public sealed class FailingClientsTests
     [InlineData("2:00 exporter 1 blind 10.3.0.1:9600; 6:00 exporters restart", "")]
     [InlineData("1:00 failures 0.5; 2:00 failures 100; 2:20 failures 0.5", "")]
     [InlineData("0:01 traffic 0.1; 2:00 failures 100; 2:25 failures 0", "")]
+    [InlineData("2:00 failures 100; 2:10 traffic 0", "")]
+    [InlineData("0:01 traffic 0.3; 0:01 noise 0.5; 0:01 access careless on", "")]
     public void AProbeABurstOrAHandfulOfFailuresPagesNobody(string steps, string settings) =>
         Assert.Empty(Play(14, steps, settings).Evaluate(Matrix.Compact).Pages);
 
@@ -231,7 +320,12 @@ public sealed class FailingClientsTests
     }
 
     private static InputSeries Play(int minutes, string steps, string settings = "") =>
-        CompactRulesTests.Play(minutes, $"0:00 traffic 10; {steps}", $"access {settings}", SendRequests(minutes));
+        CompactRulesTests.Play(
+            minutes,
+            $"0:00 traffic 10; 0:00 noise 0.1; {steps}",
+            $"access {settings}",
+            SendRequests(minutes)
+        );
 
     private static Action<IncidentRun> SendRequests(int minutes) =>
         run =>

@@ -12,19 +12,7 @@ public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture
     [InlineData(256, "process ACCESS hung")]
     public void AnOutageOfAllServicesPagesWithBoundedSeries(int count, string fault)
     {
-        var clock = new ManualClock();
-        var urls = GetAddresses(count).Select(address => $"http://{address}:9500").ToList();
-        using var cluster = new SimulatedCluster(new(), clock);
-        cluster.State.Services.AddRange(urls.Select(url => new SimulatedService("ACCESS", url, "z0")));
-        var polled = new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
-        {
-            Config = new()
-            {
-                Clusters = [StatusCliFixture.Config(cluster) with { Access = [.. urls.Select(url => new Uri(url))] }],
-            },
-        };
-        SimulatorCommands.Execute(cluster, "traffic 10");
-        polled.Start().Run(60);
+        using var cluster = Start(count, [], out var polled);
         Assert.Equal(count, polled.Analysis.Clients.Requests.Measured.Length);
         Assert.InRange(CountSeries(), 1, 332 + (2 * count));
 
@@ -35,6 +23,40 @@ public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture
         Assert.InRange(CountSeries(), 1, 500 + (2 * count));
 
         int CountSeries() => Regex.Count(polled.Page, "(?m)^clustermgr_");
+    }
+
+    [Fact]
+    public void StartingDeadServicesOneByOneOpensNoPage()
+    {
+        using var cluster = Start(30, [], out var polled);
+        SimulatorCommands.Execute(cluster, "service ACCESS off");
+        polled.Run(120);
+        var open = polled.Analysis.Paging.Open.Select(page => page.Key).ToList();
+        Assert.NotEmpty(open);
+
+        for (var index = 1; index <= 30; index++)
+        {
+            cluster.State.Services[^index] = new("ACCESS", cluster.State.Services[^index].Host, "z0");
+            polled.Run(5);
+            Assert.Empty(polled.Analysis.Paging.Open.Select(page => page.Key).Except(open));
+        }
+        polled.Run(120);
+        Assert.Empty(polled.Analysis.Paging.Open);
+    }
+
+    /// <summary>DNS lists a replaced pod for 60 s, and the next lookup can be 30 s later.</summary>
+    [Fact]
+    public void PodsBehindADnsNamePageOnlyIfTheyStayListed()
+    {
+        var names = Parse(["dns+http://access.test:9500"]).Config!.Clusters[0].AccessSources;
+        using var cluster = Start(2, names, out var polled);
+
+        SimulatorCommands.Execute(cluster, "service ACCESS off");
+
+        polled.Run(95);
+        Assert.Empty(polled.Analysis.Paging.Open);
+        polled.Run(45);
+        Assert.NotEmpty(polled.Analysis.Paging.Open);
     }
 
     [Fact]
@@ -59,6 +81,26 @@ public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture
         var answer = await lookup.ResolveAsync(source, [], "/etc/hosts", TestContext.Current.CancellationToken);
 
         Assert.Equal((found, failure), (answer.Members.Length, answer.Failure));
+    }
+
+    private static SimulatedCluster Start(int count, ImmutableArray<MemberSource> names, out PollingFixture polled)
+    {
+        var clock = new ManualClock();
+        var urls = GetAddresses(count).Select(address => $"http://{address}:9500").ToList();
+        var cluster = new SimulatedCluster(new(), clock);
+        cluster.State.Services.AddRange(urls.Select(url => new SimulatedService("ACCESS", url, "z0")));
+        var config = StatusCliFixture.Config(cluster) with
+        {
+            Access = [.. urls.Select(url => new Uri(url))],
+            AccessSources = names,
+        };
+        polled = new(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
+        {
+            Config = new() { Clusters = [config] },
+        };
+        SimulatorCommands.Execute(cluster, "traffic 10");
+        polled.Start().Run(60);
+        return cluster;
     }
 
     private ConfigResult Parse(IEnumerable<string> access) =>

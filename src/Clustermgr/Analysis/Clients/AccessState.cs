@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Clients;
 
-/// <summary>The state of an access service. Only the requests of the first two count for the cluster.</summary>
+/// <summary>The state of an access service.</summary>
 public enum AccessState
 {
     Healthy,
@@ -14,7 +14,7 @@ public enum AccessState
     /// <summary>Another program answers, or the service's configuration leaves out counters that are needed.</summary>
     Unusable,
 
-    /// <summary>The service also serves other clusters, and its counters do not tell them apart.</summary>
+    /// <summary>The service works, and also serves other clusters.</summary>
     Shared,
     OtherCluster,
 }

@@ -52,11 +52,11 @@ public sealed record ClientAnalysis(
     public bool FailsElsewhere => FindFailingWithProxy(Services, Requests).Except(StrandedAccess).Any();
 
     /// <summary>Whether nothing suggests that clients fail, even if they send no requests.</summary>
-    public bool SeemToWork => Impact.Level == ImpactLevel.None || (!Impact.Fails && Writes is { Obstacle: null });
+    public bool SeemToWork => Impact.Answer == ClientCan.Yes || (!Impact.Fails && Writes is { Obstacle: null });
 
     /// <summary>Whether enough has succeeded to rule out what another exporter has measured for longer.</summary>
     public bool IsSuccessSeen =>
-        Impact.Level == ImpactLevel.None
+        Impact.Answer == ClientCan.Yes
         && (
             !Requests.CanMeasure
             || Requests.AreClean

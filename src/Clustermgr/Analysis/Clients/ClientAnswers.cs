@@ -64,7 +64,7 @@ internal static class ClientAnswers
         }
 
         var dead = requests.IsAnyDead ? requests.Get(AccessState.Down).ToList() : [];
-        var failing = requests.Measured.RemoveAll(access =>
+        var failing = requests.Counted.RemoveAll(access =>
             kind(requests.GetVerdicts(access)) is var own && !(own.Fails || (verdict.Fails && own.Recent.Failed > 0))
         );
         if (!verdict.Fails && dead.Count + failing.Length == 0)
@@ -97,7 +97,7 @@ internal static class ClientAnswers
             Failing = [.. errors],
             FailedPercent =
                 (verdict.Fails || dead.Count == 0)
-                && !requests.Get(AccessState.Shared).Any()
+                && !requests.Counted.Any(access => access.IsShared)
                 && verdict.Recent is { Failed: > 0, FailedShare: { } share }
                     ? (int)Math.Ceiling(Math.Round(100 * share, 3))
                     : null,

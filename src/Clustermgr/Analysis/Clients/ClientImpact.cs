@@ -1,18 +1,10 @@
 namespace Clustermgr.Analysis.Clients;
 
-public enum ImpactLevel
-{
-    Unknown,
-    None,
-    Some,
-    All,
-}
-
 /// <summary>How many clients fail. It is decided without regard to causes, incidents and pages.</summary>
 /// <param name="IsMeasured">Whether requests, of clients or of a canary, were seen to fail or to succeed.</param>
-public sealed record ClientImpact(ImpactLevel Level, bool IsMeasured)
+public sealed record ClientImpact(ClientCan? Answer, bool IsMeasured)
 {
-    public bool Fails => Level >= ImpactLevel.Some;
+    public bool Fails => Answer > ClientCan.Yes;
 
     /// <summary>A measurement outranks an inference, and a failure outranks a success.</summary>
     /// <param name="writes">The answer of the canary and the members, without real requests.</param>
@@ -22,20 +14,21 @@ public sealed record ClientImpact(ImpactLevel Level, bool IsMeasured)
         var hasFailedTries = canaries.Exists(tries =>
             (tries.Put.IsFailing is true || tries.Get.IsFailing is true) && !requests.Dead.Contains(tries.Access)
         );
-        var measured = GetWorst(
+        ClientCan?[] measured =
+        [
             requests.Writes.Answer,
             requests.Reads.Answer,
             hasFailedTries && writes is { Failing.IsEmpty: false } ? writes.Answer : null,
-            hasFailedTries && reads is { Failing.IsEmpty: false } ? reads.Answer : null
-        );
+            hasFailedTries && reads is { Failing.IsEmpty: false } ? reads.Answer : null,
+        ];
         if (requests.AreAllDead)
         {
-            return new(ImpactLevel.All, IsMeasured: false);
+            return new(ClientCan.No, IsMeasured: false);
         }
 
-        if (measured >= ImpactLevel.Some)
+        if (measured.Max() > ClientCan.Yes)
         {
-            return new(measured, IsMeasured: true);
+            return new(measured.Max(), IsMeasured: true);
         }
 
         // A canary names its cluster, so it cannot disprove that a member turns clients away.
@@ -45,32 +38,23 @@ public sealed record ClientImpact(ImpactLevel Level, bool IsMeasured)
             || (canaryWorks && writes?.Obstacle is null or WriteObstacle.Proxies or WriteObstacle.Canary)
         )
         {
-            return new(ImpactLevel.None, IsMeasured: true);
+            return new(ClientCan.Yes, IsMeasured: true);
         }
 
         return writes switch
         {
             { Answer: not ClientCan.Yes }
             and ({ IsLasting: true } or { Obstacle: WriteObstacle.NoQuorum or WriteObstacle.Proxies }) => new(
-                GetWorst(writes.Answer),
+                writes.Answer,
                 IsMeasured: false
             ),
-            _ when requests.Writes.Answer == ClientCan.Yes => new(ImpactLevel.None, IsMeasured: true),
-            { IsOnPurpose: true } => new(ImpactLevel.None, IsMeasured: false),
+            _ when requests.Writes.Answer == ClientCan.Yes => new(ClientCan.Yes, IsMeasured: true),
+            { IsOnPurpose: true } => new(ClientCan.Yes, IsMeasured: false),
             { Answer: ClientCan.Yes } when canaries.Count == 0 && !requests.CanMeasure => new(
-                ImpactLevel.None,
+                ClientCan.Yes,
                 IsMeasured: false
             ),
-            _ => new(ImpactLevel.Unknown, IsMeasured: false),
+            _ => new(null, IsMeasured: false),
         };
     }
-
-    private static ImpactLevel GetWorst(params ClientCan?[] answers) =>
-        answers.Max() switch
-        {
-            null => ImpactLevel.Unknown,
-            ClientCan.Yes => ImpactLevel.None,
-            ClientCan.Sometimes => ImpactLevel.Some,
-            _ => ImpactLevel.All,
-        };
 }

@@ -14,11 +14,9 @@ public sealed class ClientRequests
 {
     private static readonly TimeSpan LoadBalancerRetention = TimeSpan.FromMinutes(15);
 
-    /// <summary>A new process must count for this long before it says that no request fails: failures can come in
-    /// waves.</summary>
-    private static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
+    /// <summary>The key of all services together in <see cref="Verdicts"/>.</summary>
+    private const string AllServices = "";
 
-    private readonly Dictionary<string, (RequestVerdict Writes, RequestVerdict Reads)> _verdicts;
     private readonly bool _mayReadsFail;
 
     /// <param name="isReadOnly">Whether the cluster rejects all writes on purpose, so that they prove nothing.</param>
@@ -27,15 +25,10 @@ public sealed class ClientRequests
         var (snapshot, memory) = (services.Snapshot, services.Raft.Memory);
         Snapshot = snapshot;
         _mayReadsFail = memory.IsAnyVolumeUnreadable || services.FindIdcsWithoutProxy().Any();
-        _verdicts = snapshot.Access.All.ToDictionary(
-            access => access.Name,
-            access =>
-                (
-                    isReadOnly ? default : Decide(access.Window, traffic => traffic.Writes),
-                    Decide(access.Window, traffic => Classify(traffic).Reads)
-                )
+        Verdicts = snapshot.Access.All.ToDictionary(access => access.Name, access => Judge(access.Name, access.Window));
+        Counted = snapshot.Access.All.RemoveAll(access =>
+            GetState(access) is > AccessState.Failing and not AccessState.Shared
         );
-        Measured = snapshot.Access.All.RemoveAll(access => GetState(access) > AccessState.Failing);
         Dead =
         [
             .. snapshot
@@ -44,44 +37,44 @@ public sealed class ClientRequests
                 .Union(Get(AccessState.Down).Select(access => access.Name)),
         ];
 
-        // A shared service counts only while it fails alone, so its successes would never replace its failures.
-        var areAllShared = snapshot.Access.All.All(access => GetState(access) == AccessState.Shared);
-        (Window, Total) = (areAllShared ? TrafficWindow.None : memory.Requests, memory.TotalRequests);
-        var added = Measured
-            .Select(access => access.Window.Samples[^1])
-            .Where(sample => !(sample.At <= Window.NewestAt))
-            .ToList();
-        if (added.Count > 0)
+        (Window, Total) = (memory.Requests, memory.TotalRequests);
+        var read = Counted.RemoveAll(access => access.Window.NewestAt <= Window.NewestAt);
+        if (read.MaxBy(access => access.Window.NewestAt)?.Window.Samples[^1] is { } newest)
         {
-            var sum = Traffic.Sum(added.Select(sample => Classify(sample.Traffic)));
-            Total = Total.Add(sum);
-            Window = Window.Add(
-                new(
-                    added.Max(sample => sample.At),
-                    added.Min(sample => sample.Length),
-                    isReadOnly ? sum with { Writes = default } : sum
+            var sum = isReadOnly ? Sum(read) with { Writes = default } : Sum(read);
+            Window = Window.Add(newest with { Traffic = sum }, TrafficWindow.Retention);
+            Total = Total.Add(Sum(read.RemoveAll(access => access.IsShared)));
+        }
+        (Writes, Reads) = Verdicts[AllServices] = Judge(AllServices, Window);
+
+        Traffic Sum(ImmutableArray<AccessRecord> all) =>
+            Traffic.Sum(all.Select(access => Classify(access.Window.Samples[^1].Traffic)));
+
+        (RequestVerdict, RequestVerdict) Judge(string name, TrafficWindow window)
+        {
+            var (writes, reads) = memory.Verdicts.GetValueOrDefault(name, (RequestVerdict.None, RequestVerdict.None));
+            return (
+                (isReadOnly ? RequestVerdict.None : writes).Advance(
+                    window,
+                    traffic => isReadOnly ? default : traffic.Writes,
+                    snapshot
                 ),
-                RequestVerdict.Retention
+                reads.Advance(window, traffic => Classify(traffic).AnsweredReads, snapshot)
             );
         }
-
-        Writes = isReadOnly ? default : Limit(Decide(Window, traffic => traffic.Writes));
-        Reads = Limit(Decide(Window, traffic => traffic.Reads));
-
-        // A service that is shared with other clusters is left out of the sum, but it may be serving this one.
-        RequestVerdict Limit(RequestVerdict verdict) =>
-            verdict.Answer == ClientCan.No && Get(AccessState.Shared).Any(access => GetVerdicts(access).Writes.IsFresh)
-                ? verdict with
-                {
-                    Answer = ClientCan.Sometimes,
-                }
-                : verdict;
     }
 
     public ClusterSnapshot Snapshot { get; }
-    public ImmutableArray<AccessRecord> Measured { get; }
 
-    /// <summary>The requests through all measured services, across their restarts.</summary>
+    /// <summary>The services whose requests can page.</summary>
+    public ImmutableArray<AccessRecord> Counted { get; }
+
+    /// <summary>The services whose requests are all this cluster's, and so make up its rates and totals.</summary>
+    public ImmutableArray<AccessRecord> Measured => Counted.RemoveAll(access => access.IsShared);
+
+    internal Dictionary<string, (RequestVerdict Writes, RequestVerdict Reads)> Verdicts { get; }
+
+    /// <summary>The requests through all counted services, across their restarts.</summary>
     public TrafficWindow Window { get; }
 
     /// <summary>The requests that were counted for this cluster since the exporter started.</summary>
@@ -108,15 +101,19 @@ public sealed class ClientRequests
         Snapshot.Access.All.Any(access =>
             !access.IsCanary
             && GetState(access) is var state
-            && (state <= AccessState.Down || (state == AccessState.Unmeasured && access.ReadFailure is null))
+            && (
+                state is <= AccessState.Down or AccessState.Shared
+                || (state == AccessState.Unmeasured && access.ReadFailure is null)
+            )
         );
 
     /// <summary>Whether enough writes were counted, for long enough, to rule out that requests fail.</summary>
     public bool AreClean =>
-        Writes.Recent.FailedShare < FailingShare
+        Writes.Recent.FailedShare < Snapshot.Settings.Paging.FailingShare
+        && !Writes.IsLasting
         && !Get(AccessState.Failing).Any()
         && Snapshot.At - Window.Samples[0].At
-            >= (Writes.Recent.All >= TrafficWindow.EnoughRequests ? CleanAfter : TrafficWindow.MaxReach);
+            >= (Writes.Recent.All >= TrafficWindow.EnoughRequests ? RequestVerdict.CleanAfter : TrafficWindow.MaxReach);
 
     /// <summary>Whether a listed service has not been counted yet.</summary>
     public bool IsStarting =>
@@ -124,12 +121,10 @@ public sealed class ClientRequests
             access is { IsCanary: false, ReadFailure: null } && GetState(access) == AccessState.Unmeasured
         );
 
-    private double FailingShare => Snapshot.Settings.Paging.FailingShare;
-
     public IEnumerable<AccessRecord> Get(AccessState state) =>
         Snapshot.Access.All.Where(access => GetState(access) == state);
 
-    public (RequestVerdict Writes, RequestVerdict Reads) GetVerdicts(AccessRecord access) => _verdicts[access.Name];
+    public (RequestVerdict Writes, RequestVerdict Reads) GetVerdicts(AccessRecord access) => Verdicts[access.Name];
 
     public AccessState GetState(AccessRecord access) =>
         access switch
@@ -144,11 +139,8 @@ public sealed class ClientRequests
                 AccessState.Unmeasured,
             { Listing.Clusters: [_, ..] served } when Snapshot.ClusterId is { } id && !served.Contains(id) =>
                 AccessState.OtherCluster,
-            { Listing.Clusters.Count: > 1 }
-                when !(GetVerdicts(access).Writes.Answer == ClientCan.No && FailsAlone(access)) => AccessState.Shared,
-            _ => GetVerdicts(access) is ({ Fails: false }, { Fails: false })
-                ? AccessState.Healthy
-                : AccessState.Failing,
+            _ when GetVerdicts(access) is not ({ Fails: false }, { Fails: false }) => AccessState.Failing,
+            _ => access.IsShared ? AccessState.Shared : AccessState.Healthy,
         };
 
     /// <summary>Whether all writes through this service fail, at least at times, while those through another one
@@ -162,7 +154,7 @@ public sealed class ClientRequests
                 && sample.Traffic.Writes is { Failed: >= 3, FailedShare: >= RequestVerdict.NearlyAll }
             )
         )
-        && _verdicts.Values.Any(other => other.Writes.IsFresh);
+        && Counted.Any(other => GetVerdicts(other).Writes.IsFresh);
 
     /// <summary>Requests per second, and the share that fails. The windows of the services differ in length.</summary>
     public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
@@ -201,19 +193,17 @@ public sealed class ClientRequests
                 { Listing.Clusters: [] } => Messages.AccessIsForeign(access.Name),
                 _ => Messages.AccessHidesSuccesses(access.Name),
             },
-            AccessState.Shared => Messages.AccessIsShared(access.Name),
+            AccessState.Shared or AccessState.Failing => Messages.AccessIsShared(access.Name),
             AccessState.OtherCluster => Messages.AccessOfOtherCluster(access.Name),
             _ => access.ReadFailure is { } failure
                 ? Message.Verbatim($"{access.Name}: {failure}")
                 : Messages.AccessNotMeasuredYet(access.Name),
         };
 
-    private RequestVerdict Decide(TrafficWindow window, Func<Traffic, RequestCount> kind) =>
-        RequestVerdict.Decide(window, kind, FailingShare, Snapshot.At);
-
     /// <summary>Reads that ended early count as failed only if something else shows a fault.</summary>
     private Traffic Classify(Traffic traffic) =>
-        _mayReadsFail || (traffic.Writes.FailedShare >= FailingShare && traffic.CutShort > traffic.Reads.Succeeded)
+        _mayReadsFail
+        || (traffic.Writes.FailedShare >= RequestVerdict.NearlyAll && traffic.CutShort > traffic.Reads.Succeeded)
             ? new(traffic.Writes, traffic.Reads.Add(new RequestCount(0, traffic.CutShort)), 0)
             : traffic;
 }

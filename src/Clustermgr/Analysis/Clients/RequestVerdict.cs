@@ -1,81 +1,124 @@
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis.Clients;
 
-/// <summary>What the writes, or the reads, in a window of requests show.</summary>
-/// <param name="Answer">Null without requests, or with failures that are too few to prove anything.</param>
-public readonly record struct RequestVerdict(ClientCan? Answer, RequestCount Recent)
+/// <summary>What the writes, or the reads, of one access service or of all show. Each verdict is computed from the
+/// previous one. A reading without requests says nothing, so the windows count readings, not time.</summary>
+public sealed record RequestVerdict
 {
+    public static readonly RequestVerdict None = new();
+
     /// <summary>From this share on, all requests count as failing.</summary>
     internal const double NearlyAll = 0.9;
 
-    /// <summary>The time over which <see cref="IsSustained"/> takes the share.</summary>
-    internal static readonly TimeSpan Retention = TimeSpan.FromMinutes(12);
+    /// <summary>The readings that remain of each window without its worst: with those, 3 and 12 minutes.</summary>
+    private const int ShortWindow = 14,
+        LongWindow = 68;
 
-    private const int LatestRequests = 5;
+    /// <summary>Requests must succeed for this long to end a failure, because it can come in waves.</summary>
+    internal static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
 
-    // The promise is a page after failures in each of 12 minutes, a fifth of all requests. These leave time to send it.
-    private const double SustainedShare = 1 / 6.0;
-    private static readonly TimeSpan SustainedFor = TimeSpan.FromMinutes(10),
-        MaxPause = TimeSpan.FromSeconds(130);
+    /// <summary>What the views show, even for a burst. Null if the recent requests are too few to tell.</summary>
+    public ClientCan? Answer { get; private init; }
+
+    public RequestCount Recent { get; private init; }
 
     public bool Fails => Answer > ClientCan.Yes;
 
-    /// <summary>Whether the latest requests fail too. A burst that is over stays in the window for a minute.</summary>
-    public bool IsCurrent { get; private init; }
+    /// <summary>Whether the newest reading has requests, and they fail.</summary>
+    public bool FailsNow { get; private init; }
 
-    /// <summary>Whether requests have failed again and again for ten minutes, however few there are.</summary>
-    public bool IsSustained { get; private init; }
+    /// <summary>Whether more than a burst has failed, and the recovery has not been seen since.</summary>
+    public bool IsLasting { get; private init; }
 
     /// <summary>Whether requests succeeded within the last half minute, and none of them counts as failing.</summary>
     public bool IsFresh { get; private init; }
 
-    internal static RequestVerdict Decide(
-        TrafficWindow window,
-        Func<Traffic, RequestCount> kind,
-        double failingShare,
-        DateTimeOffset now
-    )
+    private PagingSettings Settings { get; init; } = PagingSettings.Default;
+
+    private DateTimeOffset? ReadAt { get; init; }
+
+    private ImmutableArray<(DateTimeOffset At, RequestCount Count)> Readings { get; init; } = [];
+
+    private int BurstReadings =>
+        (int)Math.Ceiling(Settings.GetDelay(PageTrigger.RequestsFail) / TrafficWindow.Interval);
+
+    /// <summary>Whether the readings after a time still fail without their worst ones, in either window.</summary>
+    internal bool ExceedsBurst(DateTimeOffset after)
     {
-        var recent = window.GetRecent(kind, now);
-        var latest = window.Sum(kind, now, TimeSpan.Zero, LatestRequests).Count;
-        var isSustained = FailsAgainAndAgain(window, kind, Math.Max(failingShare, SustainedShare), now);
-        var isCurrent = isSustained || latest.FailedShare >= failingShare;
-        if (isSustained || (recent.Fails(failingShare) && (isCurrent || SumLast(TrafficWindow.Minute).Failed > 0)))
+        return FailsWithoutWorst(ShortWindow) || FailsWithoutWorst(LongWindow);
+
+        bool FailsWithoutWorst(int window) =>
+            Readings
+                .TakeLast(window + BurstReadings)
+                .Where(reading => reading.At > after)
+                .OrderByDescending(reading => reading.Count.Failed)
+                .Skip(BurstReadings)
+                .Aggregate(default(RequestCount), (sum, reading) => sum.Add(reading.Count))
+                .Fails(Settings.FailingShare);
+    }
+
+    internal RequestVerdict Advance(TrafficWindow window, Func<Traffic, RequestCount> kind, ClusterSnapshot snapshot)
+    {
+        if (window.Samples.IsEmpty)
         {
-            var areAll = window.Sum(kind, now, TrafficWindow.Minute / 2, 2 * LatestRequests).Count.Fails(NearlyAll);
-            return new(areAll ? ClientCan.No : ClientCan.Sometimes, recent)
-            {
-                IsCurrent = isCurrent,
-                IsSustained = isSustained,
-            };
+            return None;
+        }
+        var (now, share) = (snapshot.At, snapshot.Settings.Paging.FailingShare);
+        var next = this with { Settings = snapshot.Settings.Paging };
+        foreach (var sample in window.Samples.Where(sample => !(sample.At <= ReadAt)))
+        {
+            next = next.Add(sample.At, kind(sample.Traffic));
         }
 
-        var works = recent.FailedShare < failingShare || latest.FailedShare < failingShare;
-        return new(works ? ClientCan.Yes : null, recent)
+        var recent = window.GetRecent(kind, now);
+        var newest = recent.All > 0 ? next.Readings.LastOrDefault() : default;
+        var fails =
+            (next.IsLasting && newest.Count.FailedShare >= share)
+            || (recent.Fails(share) && SumLast(TrafficWindow.Minute).FailedShare >= share);
+        var areAll = fails && next.SumAfter(newest.At - (3.5 * TrafficWindow.Interval)).Fails(NearlyAll);
+        return next with
         {
-            IsFresh = SumLast(TrafficWindow.Minute / 2).FailedShare < failingShare,
+            Answer =
+                areAll ? ClientCan.No
+                : fails ? ClientCan.Sometimes
+                : recent.FailedShare < share || newest.Count.FailedShare < share ? ClientCan.Yes
+                : null,
+            Recent = recent,
+            FailsNow = next.FailsNow && now - next.ReadAt < Thresholds.RequestsStaleAfter,
+            IsFresh = !fails && SumLast(TrafficWindow.Minute / 2).FailedShare < share,
         };
 
         RequestCount SumLast(TimeSpan length) => window.Sum(kind, now, length, minRequests: 0).Count;
     }
 
-    private static bool FailsAgainAndAgain(
-        TrafficWindow window,
-        Func<Traffic, RequestCount> kind,
-        double share,
-        DateTimeOffset now
-    )
+    private RequestVerdict Add(DateTimeOffset at, RequestCount count)
     {
-        // The last failure may be only half a pause old: the page's hold-down covers the other half.
-        var since = now + (MaxPause / 2);
-        for (var i = window.Samples.Length - 1; i >= 0 && since - window.Samples[i].At <= MaxPause; i--)
+        var next = this with
         {
-            since = kind(window.Samples[i].Traffic).Failed > 0 ? window.Samples[i].At : since;
+            ReadAt = at,
+            FailsNow = count.FailedShare >= Settings.FailingShare,
+            Readings = count.All == 0 ? Readings : [.. Readings.TakeLast(LongWindow + BurstReadings - 1), (at, count)],
+        };
+        if (next.FailsNow)
+        {
+            return next with { IsLasting = IsLasting || next.ExceedsBurst(after: default) };
         }
+        // After a recovery, the old failures must not turn the next stray error into a page.
+        var hasRecovered = IsLasting && next.SumAfter(at - CleanAfter).FailedShare < Settings.FailingShare;
+        return hasRecovered ? next with { IsLasting = false, Readings = [next.Readings[^1]] } : next;
+    }
 
-        return now - since >= SustainedFor
-            && kind(Traffic.Sum(window.Samples.Select(sample => sample.Traffic))).FailedShare >= share;
+    /// <summary>Sums the readings after a time, and older ones until there are enough requests to judge.</summary>
+    private RequestCount SumAfter(DateTimeOffset time)
+    {
+        var sum = default(RequestCount);
+        for (var i = Readings.Length - 1; i >= 0 && (Readings[i].At > time || sum.All < RequestCount.MinFailures); i--)
+        {
+            sum = sum.Add(Readings[i].Count);
+        }
+        return sum;
     }
 }

@@ -62,7 +62,7 @@ internal static class ClientConditions
                     [
                         analysis.Requests.IsAnyDead
                             ? "An access service is not responding."
-                            : "The other access services work.",
+                            : "Other access services work.",
                     ]
             ),
             ConditionKind.AccessNotMeasured.Decide(
@@ -155,11 +155,14 @@ internal static class ClientConditions
     /// page.</summary>
     private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer)
     {
-        var (memory, settings) = (analysis.Raft.Memory, analysis.Snapshot.Settings.Paging);
+        var memory = analysis.Raft.Memory;
         return answer is { Failing.IsEmpty: false }
             && (
-                memory.HasLasted(PageTrigger.RequestsFail, settings)
-                || memory.HasLasted(PageTrigger.AccessDown, settings)
+                memory.IsOneOffCheck
+                || memory.Paging.Timers.Any(timer =>
+                    timer.Trigger == PageTrigger.RequestsFail
+                    || (timer.Trigger == PageTrigger.AccessDown && memory.Paging.IsOpen(timer.Key))
+                )
             );
     }
 

@@ -64,13 +64,12 @@ internal static class StorageCauses
         ImmutableArray<string> failing =
         [
             .. (isRecovering ? [] : GetFailing(analysis)).Union(
-                from access in requests.Measured
+                from access in requests.Counted
                 let own = requests.GetVerdicts(access)
                 where !analysis.Raft.AreHeartbeatsUnreliable(snapshot.At)
                 where
-                    own.Writes.IsCurrent
-                    || own.Reads.IsCurrent
-                    || (requests.Writes.IsCurrent && own.Writes.Recent.Failed > 0)
+                    (own.Writes.FailsNow && (own.Writes.Fails || requests.Writes.Fails))
+                    || (own.Reads.FailsNow && (own.Reads.Fails || requests.Reads.Fails))
                 select access.Name
             ),
         ];

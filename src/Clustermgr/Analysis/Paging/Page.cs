@@ -1,7 +1,22 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 
 namespace Clustermgr.Analysis.Paging;
+
+public enum PageState
+{
+    /// <summary>Neither the fault nor its end can be seen. A page that was restored begins here.</summary>
+    Held,
+    Firing,
+
+    /// <summary>The fault is not seen now, but is not over, as between two waves of failed requests.</summary>
+    Paused,
+
+    /// <summary>The fault is gone, and the hold-down is running.</summary>
+    Recovering,
+    Resolved,
+}
 
 /// <summary>A reason to wake somebody, from the end of its delay until recovery has been seen.</summary>
 /// <param name="Advice">The risk, the remediation and the details, without the title.</param>
@@ -24,32 +39,23 @@ public sealed record Page(
     /// <summary>The cause of the incident that the page belongs to; null if none is known.</summary>
     public string? Cause { get; init; }
 
-    /// <summary>Whether neither the fault nor its end can be seen.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
-    public bool IsUnknown { get; init; }
+    [JsonIgnore]
+    public PageState State { get; internal init; }
 
-    [System.Text.Json.Serialization.JsonIgnore]
-    public IEnumerable<RemediationStep> Remediation
-    {
-        get => field ?? [];
-        init;
-    }
+    /// <summary>Null if this process has never seen the fault.</summary>
+    [JsonIgnore]
+    public DateTimeOffset? LastSeen { get; internal init; }
 
-    [System.Text.Json.Serialization.JsonIgnore]
-    public bool IsRecovered => ClearSince is not null;
+    [JsonIgnore]
+    public ImmutableArray<RemediationStep> Remediation { get; internal init; } = [];
 
     /// <summary>Whether this exporter votes for the page. A stored page may have resolved long ago, so it gets no vote
     /// until its fault is seen again. If it is still firing, the rules hold it.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
-    public bool HasVote => WasSeen && !IsUnknown;
+    [JsonIgnore]
+    public bool HasVote => LastSeen is not null && State != PageState.Held;
 
-    internal bool IsAboutRequests =>
-        Conditions.Contains(ConditionKind.WriteRequestsFail.Name)
-        || Conditions.Contains(ConditionKind.ReadRequestsFail.Name);
+    /// <summary>When the hold-down began; null before that.</summary>
+    internal DateTimeOffset? GoneSince { get; init; }
 
-    /// <summary>Whether this process has seen the fault.</summary>
-    internal bool WasSeen { get; init; }
-
-    /// <summary>Since when the fault has been gone; null while it lasts.</summary>
-    internal DateTimeOffset? ClearSince { get; init; }
+    internal bool Needs(ConditionKind kind) => Conditions.Contains(kind.Name);
 }

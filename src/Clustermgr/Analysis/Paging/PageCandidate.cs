@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
@@ -14,8 +13,8 @@ internal sealed record PageCandidate(
     params ImmutableArray<ConditionKind> Needs
 )
 {
-    /// <summary>The delay of a fault that keeps its page open, but opens none.</summary>
-    public static readonly TimeSpan Never = TimeSpan.FromDays(3650);
+    /// <summary>False for a fault that keeps its page open, but opens none.</summary>
+    public bool MayOpen { get; init; } = true;
 
     public Subject Subject { get; init; } = Subject.Cluster;
 
@@ -24,9 +23,6 @@ internal sealed record PageCandidate(
 
     /// <summary>Extends the trigger's delay.</summary>
     public TimeSpan MinDelay { get; init; }
-
-    /// <summary>How long the fault is known to have lasted, whatever its timer says.</summary>
-    public TimeSpan MinHeld { get; init; }
 
     public OutageScope? Scope { get; init; }
 

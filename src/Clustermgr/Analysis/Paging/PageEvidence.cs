@@ -1,21 +1,29 @@
+using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Whether the absence of a fault was seen, or the exporter merely cannot tell.</summary>
-internal sealed class PageEvidence(ConditionAnalysis analysis)
+internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<Incident> incidents)
 {
     /// <summary>A new process needs this long to probe the hosts, and to hear from its canaries.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(1);
 
-    private static readonly ConditionKind[] OfClients =
+    public static readonly ConditionKind[] OfClients =
     [
         ConditionKind.ClientsCannotWrite,
         ConditionKind.CanaryCannotWrite,
         ConditionKind.ClientsCannotRead,
+    ];
+
+    private static readonly ConditionKind[] OfRequests =
+    [
+        ConditionKind.WriteRequestsFail,
+        ConditionKind.ReadRequestsFail,
     ];
 
     private readonly HashSet<ConditionKind> _unknown =
@@ -55,9 +63,36 @@ internal sealed class PageEvidence(ConditionAnalysis analysis)
     public bool AreWritesClear =>
         analysis.Clients.Writes?.Obstacle is null && AreKnown(ConditionKind.CanaryCannotWrite);
 
+    /// <summary>Whether the end of a page's fault is still to come, although the fault is not found now.</summary>
+    public bool IsPaused(Page page)
+    {
+        var requests = analysis.Clients.Requests;
+        if (requests.Counted.FirstOrDefault(one => PageKey.ForRequestsThrough(one.Name) == page.Key) is { } access)
+        {
+            return requests.GetVerdicts(access).Writes
+                is { Recent.All: > 0 }
+                    and ({ IsLasting: true } or { Answer: not ClientCan.Yes });
+        }
+        var verdict =
+            page.Needs(ConditionKind.WriteRequestsFail) ? requests.Writes
+            : page.Needs(ConditionKind.ReadRequestsFail) ? requests.Reads
+            : RequestVerdict.None;
+        if (page.Key.IsAboutImpact)
+        {
+            return verdict is { IsLasting: true, Recent.All: > 0 };
+        }
+        // A process is back only when clustermgr counts the hosts again, which can take five minutes.
+        return (verdict.IsLasting && incidents.Any(incident => incident.Cause == page.Cause))
+            || (
+                page is { Scope: not null, GoneSince: null }
+                && analysis.Clients.Writes?.Obstacle == WriteObstacle.Returning
+            );
+    }
+
+    /// <summary>Only a page about requests needs a successful one to end.</summary>
     public bool CanSee(Page page) =>
         CanSee(page.Key.Kind)
-        && !_unknown.Any(kind => page.Conditions.Contains(kind.Name))
+        && !_unknown.Except(page.Key.IsAboutRequests ? [] : OfRequests).Any(page.Needs)
         && (Working.Contains(page.Key) || !_blocked.Contains(page.Key));
 
     /// <summary>Whether any page of this kind would be found, including one that an earlier process sent.</summary>

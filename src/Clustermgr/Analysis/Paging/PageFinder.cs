@@ -15,6 +15,9 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         select (ConditionKind.Find(trigger.Key)!, trigger, trigger.Page!.Value, trigger.IsOutage),
     ];
 
+    /// <summary>How long DNS may go on listing a pod that was replaced.</summary>
+    private static readonly TimeSpan DnsLag = TimeSpan.FromMinutes(1);
+
     private readonly StoragePages _storage = new(analysis, incidents, before);
     private readonly ClientPages _clients = new(analysis, incidents, before);
 
@@ -53,7 +56,10 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
                 // A later, larger fault explains the condition too, but does not end its page.
                 if (before.IsOpen(own))
                 {
-                    yield return (isOutage ? AsOutage(symptom) : symptom).Waiting(PageCandidate.Never);
+                    yield return (isOutage ? AsOutage(symptom) : symptom) with
+                    {
+                        MayOpen = false,
+                    };
                 }
             }
         }
@@ -62,7 +68,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     /// <summary>A cause that fails clients pages under its own name.</summary>
     private IEnumerable<PageCandidate> FindCausesOfClients() =>
         from sign in _clients.Signs
-        from cause in Attribute(sign with { MinHeld = default })
+        from cause in Attribute(sign)
         select AsOutage(cause).Waiting(before.IsOutageOpen ? ClientPages.SettleTime : default);
 
     /// <summary>One access service pages even if its share of all requests is small, or unknown.</summary>
@@ -70,19 +76,24 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     {
         var requests = analysis.Clients.Requests;
         var incident = incidents.FirstOrDefault(found => found.CanExplain(ConditionKind.AccessUnresponsive));
-        return
-        [
-            .. from access in requests.IsAnyDead ? requests.Dead : []
-            select Create(GetDeadKey(access), access, PageTrigger.AccessDown, ConditionKind.AccessUnresponsive),
-            .. from access in analysis.Clients.StrandedAccess
-            where requests.GetVerdicts(access).Writes.IsCurrent
-            select Create(
-                GetStrandedKey(access.Name),
-                access.Name,
-                PageTrigger.RequestsFail,
-                ConditionKind.WriteRequestsFail
-            ),
-        ];
+        var delay = analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.AccessDown);
+        foreach (var access in requests.IsAnyDead ? requests.Dead : [])
+        {
+            yield return Create(GetDeadKey(access), access, PageTrigger.AccessDown, ConditionKind.AccessUnresponsive)
+                .Waiting(analysis.Snapshot.Access.AreFromDns ? delay + DnsLag : delay);
+        }
+        foreach (var access in analysis.Clients.StrandedAccess)
+        {
+            if (requests.GetVerdicts(access).Writes is { IsLasting: true, FailsNow: true } writes)
+            {
+                var key = PageKey.ForRequestsThrough(access.Name);
+                yield return Create(key, access.Name, PageTrigger.RequestsFail, ConditionKind.WriteRequestsFail) with
+                {
+                    MayOpen = !before.IsImpactOpen && writes.ExceedsBurst(before.ExplainedUntil),
+                    MinDelay = before.IsOutageOpen ? ClientPages.SettleTime : default,
+                };
+            }
+        }
 
         PageCandidate Create(PageKey key, string access, PageTrigger trigger, ConditionKind needs) =>
             new(key, trigger, incident?.Narrow(new(Host: access)) ?? incident, needs) { Scope = OutageScope.Local };
@@ -154,13 +165,11 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         {
             { Page: PageKind.HostsDown } => _storage.SplitByHost(symptom),
             { Page: PageKind.DiskHung } => _storage.SplitByHungDisk(symptom),
-            { Page: PageKind.SomeClientsFail, Subjects.IsEmpty: true } =>
-            [
-                .. analysis.Clients.Requests.Dead.Select(access => Narrow(symptom, GetDeadKey(access), access)),
-                .. analysis.Clients.StrandedAccess.Select(access =>
-                    Narrow(symptom, GetStrandedKey(access.Name), access.Name)
-                ),
-            ],
+            { Page: PageKind.SomeClientsFail, Subjects.IsEmpty: true } => from access in symptom.Trigger
+            == PageTrigger.RequestsFail
+                ? []
+                : analysis.Clients.Requests.Dead
+            select Narrow(symptom, GetDeadKey(access), access),
             { Page: { } kind } incident => GetKeys(kind, incident).Select(key => Narrow(symptom, key, key.Subject)),
             _ => [],
         };
@@ -180,15 +189,18 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             Incident = symptom.Incident!.Narrow(new(Host: host)) ?? symptom.Incident,
         };
 
+    // A partial recovery opens no page: the processes that are still down keep the page about all.
     private PageKey GetProxyKey(string idc) =>
-        analysis.Services.AreAllProxiesDown ? PageKey.AllProxies : PageKey.ForProxies(idc);
+        analysis.Services.AreAllProxiesDown || before.IsOpen(PageKey.AllProxies)
+            ? PageKey.AllProxies
+            : PageKey.ForProxies(idc);
 
-    private PageKey GetDeadKey(string access) =>
-        new(analysis.Clients.Requests.AreAllDead ? PageKind.AllClientsFail : PageKind.SomeClientsFail, access);
-
-    /// <summary>Differs from the key of a dead service, which any exporter that reaches the service
-    /// overrules.</summary>
-    private static PageKey GetStrandedKey(string access) => new(PageKind.SomeClientsFail, $"requests through {access}");
+    private PageKey GetDeadKey(string access)
+    {
+        var all = new PageKey(PageKind.AllClientsFail, access);
+        var wereAllDead = before.IsOpen(all) || before.IsOpen(all with { Subject = PageKey.Others });
+        return analysis.Clients.Requests.AreAllDead || wereAllDead ? all : new(PageKind.SomeClientsFail, access);
+    }
 
     private static PageCandidate AsOutage(PageCandidate candidate) =>
         candidate with

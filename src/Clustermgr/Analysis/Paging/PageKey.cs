@@ -12,10 +12,19 @@ public sealed record PageKey(PageKind Kind, string Subject = "", string Host = "
     internal const string Measured = "requests",
         Inferred = "clients";
 
+    internal const string Others = "others";
+
     internal static readonly PageKey AllProxies = new(PageKind.AllClientsFail, "all proxies");
 
-    internal bool IsAboutImpact =>
-        Kind is PageKind.SomeClientsFail or PageKind.AllClientsFail && Subject is Measured or Inferred;
+    private bool IsAboutClients => Kind is PageKind.SomeClientsFail or PageKind.AllClientsFail;
+
+    internal bool IsAboutImpact => IsAboutClients && Subject is Measured or Inferred;
+
+    internal bool IsAboutRequests => IsAboutClients && Subject.StartsWith(Measured, StringComparison.Ordinal);
 
     internal static PageKey ForProxies(string idc) => new(PageKind.SomeClientsFail, $"proxies of {idc}");
+
+    /// <summary>Differs from the key of a dead service, which any exporter that reaches it overrules.</summary>
+    internal static PageKey ForRequestsThrough(string access) =>
+        new(PageKind.SomeClientsFail, $"requests through {access}");
 }

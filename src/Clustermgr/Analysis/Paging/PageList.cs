@@ -14,6 +14,14 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
 
     internal DateTimeOffset? At { get; init; }
 
+    /// <summary>From when this process may vote that there is a quorum; null until it has seen a leader.</summary>
+    internal DateTimeOffset? QuorumVoteFrom { get; init; }
+
+    /// <summary>Requests that failed before this time belong to a cause that is gone, and open no page.</summary>
+    internal DateTimeOffset ExplainedUntil =>
+        Open.Concat(Resolved).Where(page => page.Scope is not null).Max(page => page.GoneSince?.AddSeconds(30))
+        ?? default;
+
     internal bool IsOutageOpen => Open.Any(page => page.Scope is not null);
 
     internal bool IsImpactOpen => Open.Any(page => page.Key.IsAboutImpact);

@@ -123,7 +123,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         return
         [
             .. SplitByDisk(failure, [.. failed.Except(old).Select(record => record.Disk)]),
-            .. SplitByDisk(failure.Waiting(PageCandidate.Never), [.. old.Select(record => record.Disk)]),
+            .. SplitByDisk(failure with { MayOpen = false }, [.. old.Select(record => record.Disk)]),
             .. from disk in Snapshot.BrokenShardnodeDisks
             select Unlisted(
                 new(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),

@@ -16,6 +16,10 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     private const double MaxClockSkewSeconds = 60;
 
     public string Name => Url.Authority;
+
+    /// <summary>Whether the service also serves other clusters. Its counters do not tell them apart.</summary>
+    public bool IsShared => Listing?.Clusters.Count > 1;
+
     public ProbeHistory Probes { get; init; } = ProbeHistory.None;
 
     /// <summary>Null until the service was asked.</summary>

@@ -8,17 +8,23 @@ public sealed record AccessRecords(ImmutableArray<AccessRecord> All)
 
     public static readonly AccessRecords None = new([]);
 
+    /// <summary>Whether a DNS name lists services, which may go on listing one that was replaced.</summary>
+    public bool AreFromDns { get; init; }
+
     public static AccessRecords Create(ClusterConfig cluster) =>
         new([
             .. cluster
                 .Access.Select(url => new AccessRecord(url, IsCanary: false))
                 .Concat((cluster.Canary?.Access ?? []).Select(address => new AccessRecord(address.Url, IsCanary: true)))
                 .DistinctBy(access => access.Name),
-        ]);
+        ])
+        {
+            AreFromDns = !cluster.AccessSources.IsEmpty,
+        };
 
     /// <summary>Keeps what is known of the services that a new configuration still lists.</summary>
     public AccessRecords CarryOverTo(AccessRecords initial) =>
-        this with
+        initial with
         {
             All =
             [

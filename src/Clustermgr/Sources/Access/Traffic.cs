@@ -7,6 +7,9 @@ public readonly record struct Traffic(RequestCount Writes, RequestCount Reads, l
 {
     public long All => Writes.All + Reads.All;
 
+    /// <summary>The reads, with those that were cut short as successes.</summary>
+    public RequestCount AnsweredReads => Reads.Add(new RequestCount(CutShort, 0));
+
     public static Traffic Sum(IEnumerable<Traffic> parts) =>
         parts.Aggregate(default(Traffic), (sum, part) => sum.Add(part));
 

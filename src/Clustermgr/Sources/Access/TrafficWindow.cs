@@ -15,6 +15,13 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
     public static readonly TimeSpan MaxReach = TimeSpan.FromMinutes(5);
 
     public static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    /// <summary>The time between two readings.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    /// <summary>How much of the sum is kept for the next process.</summary>
+    public static readonly TimeSpan Retention = TimeSpan.FromMinutes(12);
+
     public const int EnoughRequests = 50;
 
     public DateTimeOffset? NewestAt => Samples.IsEmpty ? null : Samples[^1].At;

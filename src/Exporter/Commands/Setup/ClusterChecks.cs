@@ -124,9 +124,12 @@ internal static class ClusterChecks
         return all.Except(requests.Measured)
                 .All(access =>
                     requests.GetState(access) is var state
-                    && (state == AccessState.Shared || (access.IsCanary && state != AccessState.Down))
+                    && (
+                        state is AccessState.Shared or AccessState.Failing
+                        || (access.IsCanary && state != AccessState.Down)
+                    )
                 )
-                ? Check.Warn(Link, $"{gap}", "only a canary tests this address")
+                ? Check.Warn(Link, $"{gap}", "only a canary tests this cluster alone at this address")
             : requests.Get(AccessState.Unusable).Any()
                 ? Check.Fail(Link, $"{gap}", "correct that, or use a canary: otherwise failing clients go unseen")
             : Check.Fail(Link, $"{gap}", "use each service's own address, open its port (9500), and start it");

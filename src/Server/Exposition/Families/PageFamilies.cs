@@ -55,19 +55,16 @@ internal static class PageFamilies
             {
                 foreach (var page in analysis.Paging.Open)
                 {
+                    var text = PageText.Create(page, analysis.Snapshot);
                     lines.Add(
                         true,
                         [
                             .. GetLabels(page.Key),
                             page.Scope is { } scope ? LabelNames.ToLabel(scope) : "",
-                            page.IsUnknown ? $"Held: {page.Title}" : page.Title,
-                            page.IsUnknown
-                                ? Incident.Shorten(
-                                    $"This page is held: neither the fault nor its end can be seen. {page.Advice}"
-                                )
-                                : page.Advice,
-                            page
-                                .Remediation.Select(step => CommandText.GetArguments(step, analysis.Services))
+                            text.Title,
+                            text.Advice,
+                            (page.State == PageState.Firing ? page.Remediation : [])
+                                .Select(step => CommandText.GetArguments(step, analysis.Services))
                                 .OfType<string>()
                                 .FirstOrDefault("status"),
                         ]

@@ -1,0 +1,38 @@
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources;
+
+namespace ClustermgrExporter.Documents;
+
+/// <summary>The texts of an open page. While its fault is not seen, they give neither an all-clear nor old
+/// details.</summary>
+internal sealed record PageText(string Title, string Advice)
+{
+    public static PageText Create(Page page, ClusterSnapshot snapshot)
+    {
+        if (page.State == PageState.Firing)
+        {
+            return new(page.Title, page.Advice);
+        }
+        var when = snapshot.ToWallClock(page.LastSeen) is { } at
+            ? $"{at.UtcDateTime:MM-dd HH:mm} UTC"
+            : "before a restart";
+        var title = $"{page.Title} (last seen {when})";
+        if (page.State == PageState.Held)
+        {
+            return new(
+                Incident.Shorten($"Held: {title}"),
+                "This page is held: neither the fault nor its end can be seen. The status page shows what is known now."
+            );
+        }
+        if (snapshot.Disks.ByHost[page.Key.Host].Any(disk => disk.IsUnderWay && $"{disk.Disk.Id}" == page.Key.Disk))
+        {
+            return new(Incident.Shorten(title), "The disk is being repaired. Do not pull it before it is empty.");
+        }
+        var steps = page.Remediation.IsEmpty ? "Follow the runbook." : string.Join(' ', page.Remediation);
+        return new(
+            Incident.Shorten(title),
+            Incident.Shorten($"The fault is not seen right now. If it returns: {steps}")
+        );
+    }
+}
