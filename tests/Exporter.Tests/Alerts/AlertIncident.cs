@@ -23,6 +23,17 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
         init;
     } = Raises;
 
+    /// <summary>The pages of the compact rules, sorted; null if only the timeline records them.</summary>
+    public string[]? Pages { get; init; }
+
+    /// <summary>The same with sidecars, if they differ.</summary>
+    public string[]? PagesWithSidecars { get; init; }
+
+    public bool DecidesTickets { get; init; }
+
+    /// <summary>The tickets that the compact rules must deliver as ClustermgrTicket, sorted.</summary>
+    public IEnumerable<string> Tickets => Matrix.TicketNames.Intersect(Raises);
+
     /// <summary>Symptoms fire without Outage if the configuration has a mistake, or delays their page.</summary>
     public bool HasNoOutage { get; init; }
 

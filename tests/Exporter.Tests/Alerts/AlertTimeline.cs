@@ -12,6 +12,11 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
     public IReadOnlyList<string> Alerts =>
         [.. Firings.Select(firing => firing.Alert).Distinct().Order(StringComparer.Ordinal)];
 
+    public IEnumerable<string> PageNames => Pages.Select(page => page.Alert).Distinct().Order(StringComparer.Ordinal);
+
+    /// <summary>The names of the tickets that fire as ClustermgrTicket.</summary>
+    public IEnumerable<string> TicketNames => Firings.Select(firing => firing.GetLabel("ticket")).Except([""]).Order();
+
     public IEnumerable<Firing> Pages => Firings.Where(firing => firing.Severity is "page" or "critical");
 
     /// <summary>Parses promtool's output. The test file expects no alerts, so promtool prints every firing alert as a

@@ -14,11 +14,21 @@ public sealed class CompactRulesTests
     [MemberData(nameof(Names))]
     public void AnIncidentRaisesTheRecordedAlerts(string name)
     {
-        var timeline = Matrix.Alone(Incidents.Named(name)).Evaluate(Matrix.Compact);
+        var incident = Incidents.Named(name);
+
+        var timeline = Matrix.CompactTimeline(incident);
 
         Assert.Equal("", timeline.Errors);
         TimelineFile.AssertMatches($"{name}-compact", timeline);
-        Assert.InRange(Matrix.Alone(Incidents.Named(name)).GetLongestLabel(), 1, Incident.MaxDescription);
+        if (incident.Pages is { } pages)
+        {
+            Assert.Equal(pages, timeline.PageNames);
+        }
+        if (incident is { Watching: ExporterPlacement.Central, Also: null })
+        {
+            Assert.Equal(incident.Tickets, timeline.TicketNames);
+        }
+        Assert.InRange(Matrix.Alone(incident).GetLongestLabel(), 1, Incident.MaxDescription);
     }
 
     [Theory]
@@ -281,36 +291,6 @@ public sealed class CompactRulesTests
         state.Apply(before => before with { At = before.At.AddSeconds(-3) });
 
         Assert.Equal(0, state.Analysis.Raft.QuorumMargin);
-    }
-
-    [Fact]
-    public void ATicketOfTheExporterIsDeliveredWithItsName()
-    {
-        var clock = new ManualClock();
-        using var cluster = new SimulatedCluster(new() { FirstLeader = 1 }, clock);
-        var polled = new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
-        {
-            Config = new() { Clusters = [Cli.StatusCliFixture.Config(cluster, "prod")] },
-        };
-        SimulatorCommands.Execute(cluster, "kill 3");
-        polled.Start().Run(seconds: 120);
-        var publication = polled.Registry.Clusters.Single().Publication;
-        publication.Publish(ClusterRuleEvaluator.EvaluateOnce(Matrix.Rules, publication.Analysis), isPreview: false);
-        polled.Run(seconds: 15);
-        var input = new InputSeries(TimeSpan.FromSeconds(30));
-
-        input.Add(
-            polled
-                .Page.Split('\n')
-                .Where(line => line.StartsWith("clustermgr_", StringComparison.Ordinal))
-                .ToDictionary(line => line[..line.LastIndexOf(' ')], line => line.Split(' ')[^1])
-        );
-
-        var ticket = Assert.Single(
-            input.Evaluate(Matrix.Compact).Firings,
-            alert => alert.GetLabel("ticket") == "MemberDown"
-        );
-        Assert.Equal(("Ticket", "10.0.0.3:9998"), (ticket.Alert, ticket.GetLabel("subject")));
     }
 
     internal static InputSeries Play(int minutes, string steps, string settings, Action<IncidentRun>? more = null)

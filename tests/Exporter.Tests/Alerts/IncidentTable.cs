@@ -49,10 +49,11 @@ internal static class IncidentTable
         var incident = new AlertIncident(
             columns[0],
             columns[1],
-            [.. alerts.Where(alert => alert[0] != '<')],
+            [.. alerts.Where(alert => alert[0] is not ('<' or '!'))],
             run => IncidentSteps.Play(run, columns[3])
         )
         {
+            Pages = [.. alerts.Where(alert => alert[0] == '!').Select(page => page[1..]).Order(StringComparer.Ordinal)],
             JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
             SwitchesAreStatic = IncidentPace.LeavesSwitches(columns[3]),
             HostsAreStatic = IncidentPace.LeavesHosts(columns[3]),
@@ -127,6 +128,7 @@ internal static class IncidentTable
             {
                 RaisesWithSidecars = AlertIncident.AddOutage(value.Split(',', StringSplitOptions.RemoveEmptyEntries)),
             },
+            "sidecar-pages" => incident with { PagesWithSidecars = value.Split(',') },
             "clash" => incident with
             {
                 LabelsClash = at =>

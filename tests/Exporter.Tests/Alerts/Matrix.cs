@@ -24,6 +24,16 @@ internal static class Matrix
     public static AlertRules Compact { get; } =
         AlertRules.Parse(AlertFiles.Text("alerts/clustermgr-compact.rules.yaml"), "compact");
 
+    public static ImmutableSortedSet<string> TicketNames { get; } =
+    [
+        .. from rule in DirectRules.SelectClusterRules(Rules).All
+        where rule.IsAlert && Ticket.IsDelivered(rule.ShortName, Rules.GetSeverity(rule.Severity))
+        select rule.ShortName,
+    ];
+
+    public static AlertTimeline CompactTimeline(AlertIncident incident) =>
+        Timelines.GetOrAdd($"{incident.Name}-compact", _ => new(() => Alone(incident).Evaluate(Compact))).Value;
+
     /// <summary>Returns the scraped series of the incident together with those of the healthy cluster.</summary>
     public static InputSeries Input(AlertIncident incident) => Alone(incident).Beside(Well(incident));
 
@@ -36,7 +46,10 @@ internal static class Matrix
                     new(() =>
                     {
                         var series = IncidentRun.Play(
-                            incident,
+                            incident with
+                            {
+                                DecidesTickets = true,
+                            },
                             incident.Watching,
                             whenWorse: registry => Answers[incident.Name] = Web.ApiAnswers.Take(registry)
                         );
@@ -44,6 +57,10 @@ internal static class Matrix
                     })
             )
             .Value;
+
+    /// <summary>Returns the series of other exporters than the incident's own, without their tickets.</summary>
+    public static InputSeries Alone(AlertIncident incident, ExporterPlacement watching) =>
+        Inputs.GetOrAdd($"{incident.Name} {watching}", _ => new(() => IncidentRun.Play(incident, watching))).Value;
 
     /// <summary>Returns the API responses from the moment when the most conditions were active.</summary>
     public static Web.ApiAnswers Api(AlertIncident incident)

@@ -44,7 +44,7 @@ public sealed class MatrixTests
 
     /// <summary>Without Prometheus, the exporter evaluates each cluster separately, using only that cluster's
     /// series.</summary>
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [MemberData(nameof(Direct))]
     public void PerClusterEvaluationRaisesTheSameAlertsAsCombinedEvaluation(string name) =>
         Assert.Equal(

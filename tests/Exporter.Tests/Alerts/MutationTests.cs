@@ -11,6 +11,8 @@ public sealed class MutationTests(ITestOutputHelper output)
     /// shows only if both have an incident at once.</summary>
     private const double MinDetected = 0.93;
 
+    private const double MinCompactDetected = 0.93;
+
     /// <summary>Incidents that raise no alerts or many. They run against every mutant, to detect false
     /// positives.</summary>
     private static readonly string[] OtherIncidents =
@@ -30,6 +32,42 @@ public sealed class MutationTests(ITestOutputHelper output)
         "a-voter-is-not-watched-and-another-killed",
         "no-repair-here-and-disks-broken-elsewhere",
     ];
+
+    /// <summary>Each mutant meets the shortest incidents of the alerts that it can change, and those in which exporters
+    /// vanish or clusters are retired, beside a healthy cluster.</summary>
+    [Fact, Trait("Run", "release")]
+    public void IncidentsDetectMostMutationsOfTheCompactRules()
+    {
+        var all = Rules.Compact.WithoutTexts;
+        var mutants = all.All.SelectMany(Mutant.Of).DistinctBy(mutant => $"{mutant}").ToList();
+
+        var left = mutants.GroupBy(mutant => mutant.Original).AsParallel().SelectMany(FindSurvivors).ToList();
+
+        output.WriteLine($"{mutants.Count} faults, {mutants.Count - left.Count} detected; not detected:");
+        left.ForEach(mutant => output.WriteLine($"{mutant}"));
+        Assert.InRange(left.Count, 0, (1 - MinCompactDetected) * mutants.Count);
+
+        List<Mutant> FindSurvivors(IGrouping<ShippedRule, Mutant> same)
+        {
+            List<ShippedRule> alerts = same.Key.IsAlert ? [same.Key] : [.. all.All.Where(rule => rule.IsAlert)];
+            var needed = all.All.RemoveAll(rule => rule.IsAlert && !alerts.Contains(rule));
+            var survivors = same.ToDictionary(mutant => mutant, mutant => Parse(needed.Replace(same.Key, mutant.Rule)));
+            var incidents = Incidents.All.Where(incident =>
+                same.Key.IsAlert
+                    ? Matrix.CompactTimeline(incident).Alerts.Append(incident.JustBelow).Contains(same.Key.Name)
+                    : Regex.IsMatch(incident.Name, "retired|watches|gone|space|full|demo|restarts")
+            );
+            foreach (var incident in incidents.OrderBy(incident => (incident.Also is null, incident.Length)).Take(40))
+            {
+                var input = Matrix.Input(incident);
+                var right = $"{input.Evaluate(Parse(needed))}";
+                survivors = survivors.Where(mutant => $"{input.Evaluate(mutant.Value)}" == right).ToDictionary();
+            }
+            return [.. survivors.Keys];
+        }
+
+        static AlertRules Parse(ImmutableArray<ShippedRule> rules) => AlertRules.Parse(new Rules(rules).Text, "mutant");
+    }
 
     /// <summary>For speed, the mutants run in the exporter's own evaluator, on series that the original rules recorded
     /// once per incident. PromtoolTests checks that this evaluator matches Prometheus.</summary>

@@ -17,7 +17,7 @@ public sealed class PromtoolTests
             .OfType<AlertIncident>()
             .ToArray();
         Assert.InRange(sample.Length, 10, Incidents.Kinds.Count);
-        await AssertSameAsync(sample);
+        await AssertSameCompactAsync(sample);
     }
 
     /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its
@@ -41,7 +41,11 @@ public sealed class PromtoolTests
                 BatchSize
             ),
             new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = Ct },
-            async (batch, _) => await AssertSameAsync(batch)
+            async (batch, _) =>
+            {
+                await AssertSameCompactAsync(batch);
+                await AssertSameAsync(batch);
+            }
         );
 
     [Fact, Trait("Run", "release")]
@@ -58,6 +62,13 @@ public sealed class PromtoolTests
 
     private static bool IsSample(AlertIncident incident) =>
         incident.StepSeconds == 15 && incident.Raises.Length > 0 && !IncidentBatch.StandsAlone(incident);
+
+    private static async Task AssertSameCompactAsync(AlertIncident[] incidents)
+    {
+        var timelines = await IncidentBatch.Create(incidents, Matrix.Alone).PlayAsync(Rules.Compact, null, Ct);
+
+        Assert.All(incidents, one => Assert.Equal($"{Matrix.CompactTimeline(one)}", $"{timelines[one.Name]}"));
+    }
 
     private static async Task AssertSameAsync(AlertIncident[] incidents)
     {

@@ -68,27 +68,62 @@ public sealed class RestartedExporterTests
 
     [Theory]
     [MemberData(nameof(Watched))]
-    public void PrometheusRaisesTheSameAlertsWhenTheExporterRestarts(string name)
+    public void RestartsLoseNoCompactPageAndAddNone(string name)
+    {
+        var incident = Incidents.Named(name);
+        var whole = Matrix.CompactTimeline(incident);
+
+        var restarted = Restarted(incident, Matrix.Timeline(incident)).Evaluate(Matrix.Compact);
+
+        AssertNoPageIsLost(name, whole, restarted);
+        var addsPage = restarted
+            .Pages.CountBy(page => (page.Alert, page.Labels))
+            .Any(same => same.Value > whole.Pages.Count(page => (page.Alert, page.Labels) == same.Key));
+        Assert.True(addsPage == (name == PagesUnderAnotherName), $"\n{whole}became\n{restarted}");
+    }
+
+    [Fact, Trait("Run", "release")]
+    public void EachExemptionIsStillNeeded() =>
+        Assert.All(
+            NeedEarlierProbes
+                .Concat(MoveOnlyTickets)
+                .AsParallel()
+                .Where(name =>
+                    Record.Exception(() => CheckPrometheus(name, allowsExemption: false)) is null
+                    && Record.Exception(() => CheckBuiltIn(name, allowsExemption: false)) is null
+                ),
+            Assert.Fail
+        );
+
+    [Theory, Trait("Run", "release")]
+    [MemberData(nameof(Watched))]
+    public void PrometheusRaisesTheSameAlertsWhenTheExporterRestarts(string name) =>
+        CheckPrometheus(name, allowsExemption: true);
+
+    /// <summary>Here the exporter evaluates the rules instead of Prometheus, and restores alerts from its state
+    /// file.</summary>
+    [Theory, Trait("Run", "release")]
+    [MemberData(nameof(Direct))]
+    public void BuiltInEvaluatorRaisesTheSameAlertsWhenTheExporterRestarts(string name) =>
+        CheckBuiltIn(name, allowsExemption: true);
+
+    private static void CheckPrometheus(string name, bool allowsExemption)
     {
         var incident = Incidents.Named(name);
         var whole = Matrix.Timeline(incident);
 
         var restarted = Restarted(incident, whole);
 
-        AssertNoPageIsLost(name, Matrix.Alone(incident).Evaluate(Matrix.Compact), restarted.Evaluate(Matrix.Compact));
         AssertSame(
             name,
             whole,
             restarted.Beside(Matrix.Well(incident)).Evaluate(Matrix.Rules),
-            GetRestarts(incident, whole)
+            GetRestarts(incident, whole),
+            allowsExemption
         );
     }
 
-    /// <summary>Here the exporter evaluates the rules instead of Prometheus, and restores alerts from its state
-    /// file.</summary>
-    [Theory]
-    [MemberData(nameof(Direct))]
-    public void BuiltInEvaluatorRaisesTheSameAlertsWhenTheExporterRestarts(string name)
+    private static void CheckBuiltIn(string name, bool allowsExemption)
     {
         var incident = Incidents.Named(name);
         var whole = Matrix.Timeline(incident);
@@ -100,7 +135,7 @@ public sealed class RestartedExporterTests
             var restarted = Restarted(incident, own)
                 .EvaluateApart(Matrix.Rules, (GetRestarts(incident, own).ToHashSet(), folder.Path));
 
-            AssertSame(name, whole, restarted, GetRestarts(incident, own));
+            AssertSame(name, whole, restarted, GetRestarts(incident, own), allowsExemption);
         }
     }
 
@@ -181,16 +216,17 @@ public sealed class RestartedExporterTests
         string name,
         AlertTimeline whole,
         AlertTimeline restarted,
-        IEnumerable<TimeSpan> restarts
+        IEnumerable<TimeSpan> restarts,
+        bool allowsExemption
     )
     {
         Assert.Empty(restarted.Alerts.Except(whole.Alerts).Except([Incidents.Named(name).JustBelow]));
-        if (NeedEarlierProbes.Contains(name) || name == PagesUnderAnotherName)
+        if ((allowsExemption && NeedEarlierProbes.Contains(name)) || name == PagesUnderAnotherName)
         {
             AssertNoPageIsLost(name, whole, restarted);
             return;
         }
-        if (MoveOnlyTickets.Contains(name))
+        if (allowsExemption && MoveOnlyTickets.Contains(name))
         {
             (whole, restarted) = (
                 whole with

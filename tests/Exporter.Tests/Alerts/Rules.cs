@@ -13,6 +13,8 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
     public static Rules Shipped { get; } =
         Parse(System.IO.File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), File)));
 
+    public static Rules Compact { get; } = Parse(AlertFiles.Text("alerts/clustermgr-compact.rules.yaml"));
+
     public IEnumerable<string> Alerts => All.Where(rule => rule.IsAlert).Select(rule => rule.Name);
 
     /// <summary>The exporter's metrics that the rules read.</summary>

@@ -9,6 +9,10 @@ internal sealed class SimulatedExporter
 {
     private static readonly string[] NewSeries = ["clustermgr_page", "clustermgr_ticket", "clustermgr_command_info"];
 
+    private static readonly HashSet<string> ReadMetrics = [.. Rules.Shipped.Metrics, .. Rules.Compact.Metrics];
+
+    private static readonly AlertRules TicketRules = DirectRules.SelectClusterRules(Matrix.Rules);
+
     private readonly string _instance;
     private readonly Func<HttpMessageHandler> _members;
     private readonly TimeProvider _clock;
@@ -20,6 +24,7 @@ internal sealed class SimulatedExporter
     private Dictionary<string, string>? _frozen;
     private ExporterTelemetry? _telemetry;
     private ConfigState _state;
+    private ClusterRuleEvaluator? _tickets;
 
     /// <param name="instance">The instance label that Prometheus adds to the exporter's series.</param>
     public SimulatedExporter(
@@ -52,6 +57,9 @@ internal sealed class SimulatedExporter
 
     /// <summary>An address that this exporter cannot connect to, although other exporters can.</summary>
     public string? Unreachable { get; set; }
+
+    /// <summary>Whether the exporter has the series of tickets, which makes a simulation slower.</summary>
+    public bool DecidesTickets { get; init; }
 
     public string? StorageProblem { get; set; }
 
@@ -143,6 +151,7 @@ internal sealed class SimulatedExporter
         _telemetry.CertificateExpiry = () => CertificateExpiresAt;
         _telemetry.FindProblems = () =>
             StorageProblem is null ? Registry.FindProblems() : [("storage", StorageProblem)];
+        DecideTickets();
         var own = _telemetry.Collect();
         var bytes = Samples.Bytes(new MetricsBody(_running.Registry.Statuses, own));
         var samples = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -169,9 +178,22 @@ internal sealed class SimulatedExporter
         return samples;
     }
 
+    /// <summary>Evaluates the exporter's own rules. Their state outlasts a restart, as it does with storage.</summary>
+    private void DecideTickets()
+    {
+        if (!DecidesTickets || Registry.Clusters.SingleOrDefault()?.Publication is not { } publication)
+        {
+            return;
+        }
+        var now = _clock.GetUtcNow();
+        _tickets ??= new(TicketRules, new(), null);
+        var sample = _tickets.Store.Times.Add(now.ToUnixTimeSeconds(), TicketRules.MaxLookbackSeconds);
+        publication.Publish(_tickets.Evaluate(publication.Analysis, sample, now), isPreview: false);
+    }
+
     /// <summary>Adds the instance label to a series. Returns null if no rule reads the metric.</summary>
     private string? NameSeries(string series) =>
-        !Rules.Shipped.Metrics.Contains(series.Split('{')[0]) ? null
+        !ReadMetrics.Contains(series.Split('{')[0]) ? null
         : series[^1] == '}' ? $"{series[..^1]},instance=\"{_instance}\"}}"
         : $"{series}{{instance=\"{_instance}\"}}";
 

@@ -27,7 +27,7 @@ internal static class TimelineFile
         lock (Gate)
         {
             var sections = Sections;
-            if (GoldenFile.IsUpdated)
+            if (GoldenFile.IsUpdated && sections.GetValueOrDefault(incident) != $"{timeline}")
             {
                 sections[incident] = $"{timeline}";
                 Sections = sections;

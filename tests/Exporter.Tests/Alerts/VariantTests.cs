@@ -12,6 +12,16 @@ public sealed class VariantTests
 
     [Theory]
     [MemberData(nameof(Fine))]
+    public void ReplicasRaiseTheSameCompactPagesAsOneExporter(string name) =>
+        AssertSameCompactPages(Incidents.Named(name), ExporterPlacement.Twice);
+
+    [Theory]
+    [MemberData(nameof(Fine))]
+    public void SidecarsRaiseTheSameCompactPagesAsOneExporter(string name) =>
+        AssertSameCompactPages(Incidents.Named(name), ExporterPlacement.Sidecars);
+
+    [Theory, Trait("Run", "release")]
+    [MemberData(nameof(Fine))]
     public void TwoExportersRaiseTheSameAlertsAsOne(string name)
     {
         var incident = Incidents.Named(name);
@@ -20,10 +30,10 @@ public sealed class VariantTests
 
         Assert.Equal("", timeline.Errors);
         Assert.Equal([.. incident.Raises.Order(StringComparer.Ordinal)], timeline.Alerts);
-        AssertAlertsResolve(incident, timeline);
+        AssertAlertsResolve(incident, Matrix.Timeline(incident), timeline);
     }
 
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [MemberData(nameof(Fine))]
     public void SidecarsRaiseTheSameAlertsAsACentralExporter(string name)
     {
@@ -36,7 +46,7 @@ public sealed class VariantTests
             [.. (incident.RaisesWithSidecars ?? incident.Raises).Order(StringComparer.Ordinal)],
             timeline.Alerts
         );
-        AssertAlertsResolve(incident, timeline);
+        AssertAlertsResolve(incident, Matrix.Timeline(incident), timeline);
     }
 
     [Fact]
@@ -137,20 +147,32 @@ public sealed class VariantTests
                         },
                 };
 
-                var timeline = IncidentRun.Play(failover).Evaluate(Matrix.Rules);
+                var timeline = IncidentRun.Play(failover).Evaluate(Matrix.Compact);
 
                 // A hung former leader stays hung after the failover, which does justify a page.
-                string[] expected = seed % 3 == 0 ? ["ClientsCannotWrite", "MemberHangs", "Outage"] : [];
+                string[] expected = seed % 3 == 0 ? ["MemberFault"] : [];
                 Assert.True(timeline.Alerts.All(expected.Contains), $"seed {seed}: {timeline}");
             }
         );
     }
 
+    private static void AssertSameCompactPages(AlertIncident incident, ExporterPlacement watching)
+    {
+        var alone = Matrix.CompactTimeline(incident);
+
+        var timeline = Matrix.Alone(incident, watching).Evaluate(Matrix.Compact);
+
+        var expected = watching == ExporterPlacement.Sidecars ? incident.PagesWithSidecars : null;
+        Assert.Equal("", timeline.Errors);
+        Assert.Equal(string.Join(',', expected ?? alone.PageNames), string.Join(',', timeline.PageNames));
+        AssertAlertsResolve(incident, alone with { Firings = [.. alone.Pages] }, timeline);
+    }
+
     /// <summary>Asserts that alerts which resolve with one exporter also resolve with several before the incident
     /// ends.</summary>
-    private static void AssertAlertsResolve(AlertIncident incident, AlertTimeline timeline)
+    private static void AssertAlertsResolve(AlertIncident incident, AlertTimeline alone, AlertTimeline timeline)
     {
-        var last = Matrix.Timeline(incident).Firings.GroupBy(firing => firing.Alert);
+        var last = alone.Firings.GroupBy(firing => firing.Alert);
         var ended = last.Where(alert => alert.Max(firing => firing.To) < incident.Length - TimeSpan.FromMinutes(1));
 
         Assert.Empty(
@@ -163,7 +185,7 @@ public sealed class VariantTests
 
     /// <summary>Uses the exporter's own evaluator; PromtoolTests checks that it matches Prometheus.</summary>
     private static AlertTimeline Evaluate(AlertIncident incident, ExporterPlacement watching) =>
-        IncidentRun.Play(incident, watching).Evaluate(Matrix.Rules);
+        Matrix.Alone(incident, watching).Evaluate(Matrix.Rules);
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 

@@ -27,8 +27,6 @@ public sealed record ClientAnalysis(
     public HostAnalysis Services => Storage.Services;
     public ClusterSnapshot Snapshot => Storage.Snapshot;
 
-    public ClientImpact Impact { get; } = ClientImpact.Decide(Requests, Assumed.Writes, Assumed.Reads);
-
     /// <summary>The access services that fail by their own fault. One also fails alone if its IDC lacks a proxy, or if
     /// its proxy's volumes are on faulty disks; in the second case it can still read.</summary>
     public IEnumerable<AccessRecord> StrandedAccess =>
@@ -51,18 +49,34 @@ public sealed record ClientAnalysis(
     /// dead access service or proxy cannot be the reason for that.</summary>
     public bool FailsElsewhere => FindFailingWithProxy(Services, Requests).Except(StrandedAccess).Any();
 
+    /// <summary>Whether clients must be failing, by the members or by dead processes, and no write disproves it. A
+    /// canary names its cluster, so it cannot disprove that a member rejects clients.</summary>
+    public bool IsFailureInferred =>
+        Requests.AreAllDead
+        || (
+            Assumed.Writes is { Answer: not ClientCan.Yes } writes
+            && (writes.IsLasting is true || writes.Obstacle is WriteObstacle.NoQuorum or WriteObstacle.Proxies)
+            && !Requests.Writes.IsFresh
+            && !(DoesCanaryWork && writes.Obstacle is WriteObstacle.Proxies or WriteObstacle.Canary)
+        );
+
     /// <summary>Whether nothing suggests that clients fail, even if they send no requests.</summary>
-    public bool SeemToWork => Impact.Answer == ClientCan.Yes || (!Impact.Fails && Writes is { Obstacle: null });
+    public bool SeemToWork =>
+        !IsFailureInferred && (Requests.Writes.IsFresh || Writes is { Answer: ClientCan.Yes } or { IsOnPurpose: true });
 
     /// <summary>Whether enough has succeeded to rule out what another exporter has measured for longer.</summary>
     public bool IsSuccessSeen =>
-        Impact.Answer == ClientCan.Yes
+        SeemToWork
+        && !Requests.Get(AccessState.Failing).Any()
         && (
             !Requests.CanMeasure
-            || Requests.AreClean
-            || Assumed.Writes is { IsOnPurpose: true }
-            || (Requests.Writes.Recent.All == 0 && Impact.IsMeasured)
+            || Requests.Writes.IsClean
+            || Writes is { IsOnPurpose: true }
+            || (Requests.Writes.Recent.All == 0 && DoesCanaryWork)
         );
+
+    private bool DoesCanaryWork =>
+        Snapshot.CanaryTries.Any(tries => tries is { Put.IsFailing: false, Get.IsFailing: false });
 
     /// <summary>The names of the access services that answer the canary, or the request for their counters.</summary>
     public IEnumerable<string> RespondingAccess =>

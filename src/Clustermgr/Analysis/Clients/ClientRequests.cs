@@ -107,14 +107,6 @@ public sealed class ClientRequests
             )
         );
 
-    /// <summary>Whether enough writes were counted, for long enough, to rule out that requests fail.</summary>
-    public bool AreClean =>
-        Writes.Recent.FailedShare < Snapshot.Settings.Paging.FailingShare
-        && !Writes.IsLasting
-        && !Get(AccessState.Failing).Any()
-        && Snapshot.At - Window.Samples[0].At
-            >= (Writes.Recent.All >= TrafficWindow.EnoughRequests ? RequestVerdict.CleanAfter : TrafficWindow.MaxReach);
-
     /// <summary>Whether a listed service has not been counted yet.</summary>
     public bool IsStarting =>
         Snapshot.Access.All.Any(access =>

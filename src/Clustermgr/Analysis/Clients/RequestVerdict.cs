@@ -18,7 +18,7 @@ public sealed record RequestVerdict
         LongWindow = 68;
 
     /// <summary>Requests must succeed for this long to end a failure, because it can come in waves.</summary>
-    internal static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
 
     /// <summary>What the views show, even for a burst. Null if the recent requests are too few to tell.</summary>
     public ClientCan? Answer { get; private init; }
@@ -35,6 +35,9 @@ public sealed record RequestVerdict
 
     /// <summary>Whether requests succeeded within the last half minute, and none of them counts as failing.</summary>
     public bool IsFresh { get; private init; }
+
+    /// <summary>Whether requests succeed, and enough were counted to rule out waves of failures.</summary>
+    public bool IsClean => !IsLasting && Recent.FailedShare < Settings.FailingShare && Readings.Length >= ShortWindow;
 
     private PagingSettings Settings { get; init; } = PagingSettings.Default;
 

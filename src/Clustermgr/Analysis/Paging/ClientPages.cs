@@ -15,52 +15,52 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
 
     /// <summary>Each kind of evidence that clients fail right now.</summary>
     public List<PageCandidate> Signs =>
-        field ??= [.. new[] { FindInRequests(), FindInCanary() ?? Infer() }.OfType<PageCandidate>()];
+        field ??= [
+            .. new[]
+            {
+                FindInRequests(Clients.Requests.Writes, ConditionKind.WriteRequestsFail)
+                    ?? FindInRequests(Clients.Requests.Reads, ConditionKind.ReadRequestsFail),
+                FindInCanary() ?? Infer(),
+            }.OfType<PageCandidate>(),
+        ];
 
     public IEnumerable<PageCandidate> Find()
     {
-        var key = CreateKey(Clients.Impact.IsMeasured);
-        var signs = Clients.Impact.Fails ? Signs.FindAll(sign => sign.Key == key) : [];
-
-        // A lost quorum, a dead proxy and a dead access service have pages with delays of their own.
-        if (signs.Count == 0 && Clients.Impact is { Fails: true, IsMeasured: false })
+        var signs = Signs.FindAll(sign => sign.Key.Subject == PageKey.Measured);
+        if (signs.Count == 0 && Clients.IsFailureInferred)
         {
-            signs.Add(
-                Create(PageTrigger.ClientsCannotWrite, false, ConditionKind.ClientsCannotWrite)
-                    .Waiting(Pager.Postponement)
-            );
+            // A lost quorum, a dead proxy and a dead access service give no sign: they page with their own delays.
+            var assumed = Create(PageTrigger.ClientsCannotWrite, PageKey.Inferred, ConditionKind.ClientsCannotWrite);
+            signs = [.. Signs.DefaultIfEmpty(assumed.Waiting(Pager.Postponement))];
         }
 
-        // The open pages take the new title. Only a worse impact opens another one.
-        var keys = before.Open.Select(page => page.Key).Where(open => open.IsAboutImpact).ToList();
-        if (!keys.Exists(open => open.Kind == key.Kind || open.Kind == PageKind.AllClientsFail))
+        var open = before.Open.Select(page => page.Key).Where(key => key.IsAboutImpact).ToList();
+        foreach (var sign in signs)
         {
-            keys.Add(key);
-        }
-
-        // A stalled disk may turn out to be the cause, and a canary's few tries may only pass through this level.
-        return from sign in signs
-            let isUnsettled = analysis.Storage.Health.IsHangPending
-                || (before.IsImpactOpen && sign.Trigger != PageTrigger.RequestsFail)
-            from target in keys
-            select sign.Waiting(isUnsettled ? SettleTime : default) with
+            // The open pages take the new title. Only a worse impact opens another one.
+            foreach (var key in open)
             {
-                Key = target,
-            };
+                yield return sign with
+                {
+                    Key = key,
+                };
+            }
+            if (!open.Exists(key => key.Kind == sign.Key.Kind || key.Kind == PageKind.AllClientsFail))
+            {
+                // A stalled disk may turn out to be the cause, and a canary's few tries may only pass this level.
+                var mayPass = open.Count > 0 && sign.Trigger != PageTrigger.RequestsFail;
+                yield return mayPass || analysis.Storage.Health.IsHangPending ? sign.Waiting(SettleTime) : sign;
+            }
+        }
     }
 
-    private PageCandidate? FindInRequests()
-    {
-        var (verdict, needs) = Clients.Requests.Writes is { IsLasting: true, FailsNow: true }
-            ? (Clients.Requests.Writes, ConditionKind.WriteRequestsFail)
-            : (Clients.Requests.Reads, ConditionKind.ReadRequestsFail);
-        return verdict is { IsLasting: true, FailsNow: true }
-            ? Create(PageTrigger.RequestsFail, true, needs) with
+    private PageCandidate? FindInRequests(RequestVerdict verdict, ConditionKind needs) =>
+        verdict is { IsLasting: true, FailsNow: true }
+            ? Create(PageTrigger.RequestsFail, PageKey.Measured, needs) with
             {
                 MayOpen = verdict.ExceedsBurst(before.ExplainedUntil),
             }
             : null;
-    }
 
     private PageCandidate? FindInCanary()
     {
@@ -74,9 +74,11 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         {
             return null;
         }
-        var isMeasured = failing.Exists(tries => !Clients.Requests.Dead.Contains(tries.Access));
+        var subject = failing.Select(tries => tries.Access).Except(Clients.Requests.Dead).Any()
+            ? PageKey.Measured
+            : PageKey.Inferred;
         var failsNow = failing.Exists(tries => tries is not { Put.Last.Error: "", Get.Last.Error: "" });
-        return Create(PageTrigger.CanaryFails, isMeasured, [.. PageEvidence.OfClients]) with { MayOpen = failsNow };
+        return Create(PageTrigger.CanaryFails, subject, [.. PageEvidence.OfClients]) with { MayOpen = failsNow };
     }
 
     private PageCandidate? Infer()
@@ -91,16 +93,10 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
                 && analysis.NoLongerKnown.Any(past => past.Condition.Kind == ConditionKind.ClientsCannotWrite)
             );
         var trigger = isPartitioned ? PageTrigger.MemberIsolated : PageTrigger.ClientsCannotWrite;
-        return fails ? Create(trigger, false, ConditionKind.ClientsCannotWrite) : null;
+        return fails ? Create(trigger, PageKey.Inferred, ConditionKind.ClientsCannotWrite) : null;
     }
 
-    private PageKey CreateKey(bool isMeasured) =>
-        new(
-            Clients.Impact.Answer == ClientCan.No ? PageKind.AllClientsFail : PageKind.SomeClientsFail,
-            isMeasured ? PageKey.Measured : PageKey.Inferred
-        );
-
-    private PageCandidate Create(PageTrigger trigger, bool isMeasured, params ImmutableArray<ConditionKind> needs)
+    private PageCandidate Create(PageTrigger trigger, string subject, params ImmutableArray<ConditionKind> needs)
     {
         var cause =
             incidents.FirstOrDefault(incident => incident.FailsClients)
@@ -117,11 +113,12 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         {
             details = ["The access services are shared, so another cluster may be failing instead.", .. details];
         }
-        var impact = IncidentFinder.DescribeImpact(Clients.Writes, Clients.Reads).ImpactText;
-        return new(CreateKey(isMeasured), trigger, cause, needs)
+        var (impact, text) = IncidentFinder.DescribeImpact(Clients.Writes, Clients.Reads);
+        var kind = impact == Impact.AllClients ? PageKind.AllClientsFail : PageKind.SomeClientsFail;
+        return new(new(kind, subject), trigger, cause, needs)
         {
             Scope = OutageScope.Cluster,
-            Sentences = cause?.Fault is null ? [$"{impact}", .. details] : details,
+            Sentences = cause?.Fault is null ? [$"{text}", .. details] : details,
         };
     }
 }

@@ -82,11 +82,11 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
             return verdict is { IsLasting: true, Recent.All: > 0 };
         }
         // A process is back only when clustermgr counts the hosts again, which can take five minutes.
-        return (verdict.IsLasting && incidents.Any(incident => incident.Cause == page.Cause))
-            || (
-                page is { Scope: not null, GoneSince: null }
-                && analysis.Clients.Writes?.Obstacle == WriteObstacle.Returning
-            );
+        var isReturning =
+            analysis.Clients.Writes is { Obstacle: WriteObstacle.Returning } writes
+            && (analysis.Clients.IsFailureInferred || !writes.Failing.IsEmpty);
+        return (isReturning && page.Scope is not null && !analysis.Memory.Paging.IsImpactOpen)
+            || (verdict.IsLasting && incidents.Any(incident => incident.Cause == page.Cause));
     }
 
     /// <summary>Only a page about requests needs a successful one to end.</summary>

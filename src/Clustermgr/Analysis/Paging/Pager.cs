@@ -26,7 +26,8 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
 
     public PageList Decide()
     {
-        var candidates = analysis.Holding.IsEmpty ? [] : Limit(new PageFinder(analysis, incidents, before).Find());
+        var candidates = Limit(analysis.Holding.IsEmpty ? [] : new PageFinder(analysis, incidents, before).Find())
+            .ToList();
         var faults = candidates.ToLookup(candidate => candidate.Key);
         List<Page> pages = [.. before.Open.Select(page => Advance(page, [.. faults[page.Key]]))];
         List<PageKey> pending = [];
@@ -169,24 +170,18 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
             .Except(pending.Concat(list.Open.Select(page => page.Key)));
     }
 
-    private List<PageCandidate> Limit(IEnumerable<PageCandidate> candidates) =>
-        [
-            .. from kind in candidates.GroupBy(candidate => candidate.Key.Kind)
-            let others = new PageKey(kind.Key, PageKey.Others)
-            let named = before
-                .Open.Select(page => page.Key)
-                .Where(key => key.Kind == kind.Key && key != others)
-                .Union(kind.Select(candidate => candidate.Key))
-                .Take(MaxSubjects)
-                .ToHashSet()
-            from candidate in kind
-            select named.Contains(candidate.Key) || candidate.Key.IsAboutImpact
-                ? candidate
-                : candidate with
-                {
-                    Key = others,
-                },
-        ];
+    private IEnumerable<PageCandidate> Limit(IEnumerable<PageCandidate> candidates)
+    {
+        var named = before.Open.Select(page => page.Key).Where(key => key.Subject != PageKey.Others).ToHashSet();
+        foreach (var fault in candidates)
+        {
+            if (fault.Key.IsAboutImpact || named.Count(key => key.Kind == fault.Key.Kind) < MaxSubjects)
+            {
+                named.Add(fault.Key);
+            }
+            yield return named.Contains(fault.Key) ? fault : fault with { Key = new(fault.Key.Kind, PageKey.Others) };
+        }
+    }
 
     private static TimeSpan Max(TimeSpan first, TimeSpan second) => first > second ? first : second;
 }
