@@ -2,6 +2,7 @@ using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Editing;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Storage;
 

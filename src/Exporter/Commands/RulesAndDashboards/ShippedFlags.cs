@@ -1,4 +1,5 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.Editing;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

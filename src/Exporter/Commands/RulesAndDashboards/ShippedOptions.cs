@@ -1,3 +1,5 @@
+using ClustermgrExporter.Alerting.Editing;
+
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
 /// <summary>The user's customizations that apply to both rules and dashboards.</summary>

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Alerting.Editing;
 using ClustermgrExporter.RuleEngine.Templates;
 using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 

@@ -1,7 +1,6 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 
-namespace ClustermgrExporter.Commands.RulesAndDashboards;
+namespace ClustermgrExporter.Alerting.Editing;
 
 /// <summary>Edits an alert rules file as text, so that comments and unchanged lines are preserved.</summary>
 internal sealed partial class RuleFile(ImmutableList<RuleBlock> blocks)

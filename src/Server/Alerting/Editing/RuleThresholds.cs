@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands.RulesAndDashboards;
+namespace ClustermgrExporter.Alerting.Editing;
 
 /// <summary>The adjustable thresholds. Their default values exist only in the rules file; a test checks that each
 /// threshold occurs there exactly once.</summary>

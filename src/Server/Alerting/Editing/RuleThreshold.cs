@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Commands.RulesAndDashboards;
+namespace ClustermgrExporter.Alerting.Editing;
 
 /// <summary>A number in the expression of a built-in alert that users may change with --set=ALERT.NAME=VALUE.</summary>
 /// <param name="Alert">The alert's name without the "Clustermgr" prefix.</param>

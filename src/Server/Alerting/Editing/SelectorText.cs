@@ -1,6 +1,6 @@
 using Clustermgr.Formatting;
 
-namespace ClustermgrExporter.Commands.RulesAndDashboards;
+namespace ClustermgrExporter.Alerting.Editing;
 
 /// <summary>Label matchers from --selector. They are added to every selector of the exporter's series, to restrict
 /// rules and dashboards to one job, for example.</summary>
