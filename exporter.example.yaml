@@ -1,4 +1,9 @@
 # Most sites need only these lines. "clustermgr-exporter init ADDRESS" writes them.
+rules:
+  profile: compact
+  # Changes to pages and tickets. "clustermgr-exporter rules --config.file=FILE" prints the rules for Prometheus.
+#  set: { MemberDown: { for: 15m } }
+#  drop: [TaskSwitchOff]
 clusters:
 - name: prod-z0    # the label cluster of every series and alert
   members: [http://10.0.0.1:9998, http://10.0.0.2:9998, http://10.0.0.3:9998]
@@ -124,7 +129,7 @@ max_body_bytes: 8MiB
 # Clusters that were removed on purpose. No alert reports that these are no longer monitored.
 #retired_clusters: [test-z0]
 
-# Alerting without Prometheus: the exporter evaluates alerts/clustermgr.rules.yaml and sends alerts to Alertmanager.
+# Alerting without Prometheus: the exporter sends its alerts to Alertmanager.
 #alerting:
 #  # Every listed Alertmanager receives every alert.
 #  alertmanagers:
@@ -149,8 +154,8 @@ max_body_bytes: 8MiB
 #  # Same syntax as in Prometheus; copy the alert_relabel_configs of your Prometheus.
 #  alert_relabel_configs: [{ regex: replica, action: labeldrop }]
 
-# Your Prometheus rule file, if it differs from the output of "clustermgr-exporter rules". The status page and the
-# alerts that the exporter sends then follow your rules.
+# Your Prometheus rule file, if it has changes that the block rules cannot express. The status page and the alerts that
+# the exporter sends then follow that file.
 #rules_file: clustermgr.rules.yaml
 # Values of the severity label that page the on-call engineer.
 #page_severities: [page, critical]

@@ -11,7 +11,7 @@ services:
   exporter:
     build: ../..
     image: clustermgr-exporter:1.6.0
-    command: [demo, --clusters=3, --web.listen-address=:19998]
+    command: [demo, --clusters=3, --rules.profile=compact, --web.listen-address=:19998]
     # command: [--config.file=/etc/clustermgr-exporter/exporter.yaml]
     environment:
       CLUSTERMGR_EXPORTER_WEB_EXTERNAL_URL: http://127.0.0.1:19998/ # the base URL of links in alerts
@@ -31,11 +31,10 @@ services:
     image: prom/prometheus:v3.5.0
     command:
       - --config.file=/etc/prometheus/prometheus.yaml
-      - --rules.alert.for-grace-period=1m
       - --web.enable-lifecycle
     volumes:
       - ./prometheus.yaml:/etc/prometheus/prometheus.yaml:ro
-      - ../../alerts/clustermgr.rules.yaml:/etc/prometheus/clustermgr.rules.yaml:ro
+      - ../../alerts/clustermgr-compact.rules.yaml:/etc/prometheus/clustermgr.rules.yaml:ro
     ports: ["127.0.0.1:9090:9090"]
     restart: unless-stopped
 
@@ -44,7 +43,6 @@ services:
     command: [--config.file=/etc/alertmanager/alertmanager.yaml]
     volumes:
       - ./alertmanager.yaml:/etc/alertmanager/alertmanager.yaml:ro
-      - ../../alerts/clustermgr.tmpl:/etc/alertmanager/clustermgr.tmpl:ro
     ports: ["127.0.0.1:9093:9093"]
     restart: unless-stopped
 

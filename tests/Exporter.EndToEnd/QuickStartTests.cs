@@ -8,6 +8,43 @@ public sealed class QuickStartTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task TheSidecarOfTheReadmePagesACriticalRouteAndDoctorWarnsWithoutItsProfile()
+    {
+        AlertChain.Need();
+        var readme = await File.ReadAllTextAsync($"{ProgramUnderTest.Repository}/README.md", Ct);
+        await using var cluster = await LocalCluster.StartOnHostsAsync(new() { FirstLeader = 2 });
+        using var folder = new TempFolder();
+        using var receiver = new WebhookReceiver();
+        await using var alertmanager = await AlertmanagerProcess.StartAsync(
+            $$"""
+            route:
+              receiver: nobody
+              group_by: [alertname, cluster]
+              routes: [{ matchers: [severity=critical], receiver: pager, group_wait: 5s }]
+            receivers: [{ name: nobody }, { name: pager, webhook_configs: [{ url: '{{receiver.Root}}pager' }] }]
+            """,
+            Ct
+        );
+        var yaml = new StringBuilder(Regex.Match(readme, "(?s)## Sidecars.*?```yaml\n(.*?)```").Groups[1].Value)
+            .Replace("127.0.0.1:9998", cluster.Members[0])
+            .Replace("alertmanager:9093", alertmanager.Url.Authority)
+            .ToString();
+        var file = $"--config.file={folder.Write("exporter.yaml", yaml)}";
+        var classic = $"--config.file={folder.Write("classic.yaml", Regex.Replace(yaml, "rules:.*", ""))}";
+        await using var sidecar = await ExporterProcess.StartAsync([file, $"--storage.path={folder.Path}"], Ct);
+
+        await using var test = ProgramUnderTest.Start(["test-page", file, $"--exporter={sidecar.Root}"]);
+
+        Assert.True(await test.EndAsync(TimeSpan.FromMinutes(5), Ct) == 0, $"{test}");
+        Assert.Equal("TestPage", Assert.Single(Assert.Single(receiver.All).Alerts).Name);
+        foreach (var config in (string[])[file, classic])
+        {
+            var (_, output, _) = await ExporterProcess.RunAsync(["doctor", config, $"--exporter={sidecar.Root}"], Ct);
+            Assert.Equal(config == classic, output.Contains("sends the classic alerts", StringComparison.Ordinal));
+        }
+    }
+
+    [Fact]
     public async Task TheQuickStartEndsWithAPage()
     {
         AlertChain.Need();

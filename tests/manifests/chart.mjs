@@ -232,12 +232,16 @@ describe("rules", () => {
   for (const profile of ["classic", "compact"]) {
     test(`${profile}: every threshold gives the result of rules --set, at both of its limits`, () => {
       for (const limit of ["min", "max"]) {
-        const set = {};
+        const [set, tickets] = [{}, {}];
         for (const { alert, key, [limit]: value } of thresholds) {
           const single = { [alert]: { [key]: value } };
           if (attempt(exporter, ["rules", `--profile=${profile}`, ...setFlags(single)]).status === 0) (set[alert] ??= {})[key] = value;
+          else if (/decides this ticket/.test(attempt(exporter, ["rules", `--profile=${profile}`, ...setFlags(single)]).stderr)) (tickets[alert] ??= {})[key] = value;
           else assertRejected({ rules: { profile, set: single } }, /there is no alert|only the compact rules/);
         }
+        const objects = render({ rules: { profile, set: { ...set, ...tickets } } });
+        run(exporter, [...mountVolumes(objects, workloads(objects)[0]).args, "--config.check"]);
+        assert.deepEqual(parse(exporterFiles(objects)["exporter.yaml"])[0].rules?.set ?? {}, tickets);
         assert.ok(set.WritableSpaceCritical.share);
         assertSameAsCommand({ profile, set }, [`--profile=${profile}`, ...setFlags(set)]);
       }
@@ -268,6 +272,14 @@ describe("rules", () => {
         [...setFlags(set), "--severity=page=p1,ticket=warning", "--drop=ClusterBlind,TaskSwitchOff", `--runbook-url=${runbookUrl}`, `--dashboard-url=${dashboardUrl}`],
       );
     }
+  });
+
+  test("the compact profile needs no rules file, and renames no ticket of an exporter that already sends alerts", () => {
+    const configOf = (values) => parse(exporterFiles(render(values))["exporter.yaml"])[0];
+    const rules = { profile: "compact", drop: ["TaskSwitchOff"] };
+    assert.deepEqual([configOf({ rules }).rules, configOf({ rules }).rules_file], [rules, undefined]);
+    const sending = configOf({ rules: { profile: "compact" }, config: { alerting: { alertmanagers: [{ url: "http://alertmanager:9093" }] } } });
+    assert.deepEqual([sending.rules, sending.rules_file], [undefined, "clustermgr.rules.yaml"]);
   });
 
   test("the exporter knows a renamed page severity", () => {

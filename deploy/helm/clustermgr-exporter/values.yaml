@@ -43,7 +43,7 @@ persistence:
 rules:
   profile: classic # use compact for a new site
   watchdog: false # adds it to the compact rules
-  set: {} # for example { NoQuorumMargin: { for: 15m }, WritableSpaceRunway: { days: 60 } }
+  set: {} # for example { MemberDown: { for: 15m }, WritableSpaceRunway: { days: 60 } }
   drop: [] # for example [TaskSwitchOff]
   severity: {} # for example { page: critical, ticket: warning }
   runbookUrl: ""

@@ -2,7 +2,7 @@
 #   components: [.../deploy/kubernetes/sidecar]
 # The name below must be that of your StatefulSet: if none has it, kustomize silently patches nothing.
 # The rules and dashboards are not included: install them once for all clusters, with `clustermgr-exporter rules
-# --format=operator`.
+# --profile=compact --format=operator`. Then add --rules.profile=compact to the args in statefulset-patch.yaml.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

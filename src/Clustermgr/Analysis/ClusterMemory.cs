@@ -36,6 +36,9 @@ public sealed record ClusterMemory
     /// <summary>A one-off check cannot wait, and takes each fault as lasting.</summary>
     public bool IsOneOffCheck { get; init; }
 
+    /// <summary>Whether such a check opens pages without their delays, because its rules show only pages.</summary>
+    public bool PagesAtOnce { get; init; }
+
     /// <summary>The requests through all measured access services.</summary>
     public TrafficWindow Requests { get; init; } = TrafficWindow.None;
 

@@ -25,6 +25,8 @@ public sealed record ExporterConfig : PollSettings
     /// <summary>The site's own Prometheus rules; null to use the built-in rules.</summary>
     public RulesFile? Rules { get; init; }
 
+    public RuleSettings RuleSettings { get; init; } = RuleSettings.Default;
+
     /// <summary>The values of the "severity" label that page the on-call engineer.</summary>
     public ImmutableArray<string> PageSeverities { get; init; } = DefaultPageSeverities;
 

@@ -38,20 +38,15 @@ public sealed class PageTrigger
         Page = PageKind.MemberFault,
         IsOutage = true,
         Tolerance = default,
-        ClassicDelay = TimeSpan.FromSeconds(20),
     };
     public static readonly PageTrigger MemberIsolated = new(
         30,
         "only the time in which the partitioned member rejects clients counts"
-    )
-    {
-        ClassicDelay = TimeSpan.FromMinutes(2),
-    };
+    );
     public static readonly PageTrigger ProxiesDown = new(60, "longer than the restart of a process")
     {
         Page = PageKind.SomeClientsFail,
         IsOutage = true,
-        ClassicDelay = TimeSpan.FromMinutes(2),
     };
     public static readonly PageTrigger NoQuorumMargin = new(600, "longer than a reboot")
     {
@@ -85,10 +80,7 @@ public sealed class PageTrigger
     public static readonly PageTrigger ClientsCannotWrite = new(
         75,
         "for failures inferred from the members. It does not begin again if another cause is blamed meanwhile"
-    )
-    {
-        ClassicDelay = default,
-    };
+    );
     public static readonly PageTrigger NoAllocatableVolumes = new(
         300,
         "the proxies keep writing to the volumes that they hold"
@@ -113,7 +105,7 @@ public sealed class PageTrigger
     private PageTrigger(int seconds, string why, [CallerMemberName] string name = "")
     {
         (Name, Key, Why) = (name, LabelNames.ToSnakeCase(name), why);
-        ClassicDelay = Delay = TimeSpan.FromSeconds(seconds);
+        Delay = TimeSpan.FromSeconds(seconds);
         Declared.Add(this);
     }
 
@@ -127,9 +119,6 @@ public sealed class PageTrigger
 
     /// <summary>How long the fault must last, unless the configuration says otherwise.</summary>
     public TimeSpan Delay { get; }
-
-    /// <summary>The `for` of the classic alert with this name, which is frozen.</summary>
-    public TimeSpan ClassicDelay { get; private init; }
 
     /// <summary>How long the fault may pause without starting its delay again.</summary>
     public TimeSpan Tolerance { get; private init; } = TimeSpan.FromMinutes(1);

@@ -26,9 +26,11 @@ internal static partial class RunbookCommand
         return new CliCommand(
             "runbook",
             """
-            Print what to do about an alert. With a cluster, its name and members are filled into the commands.
+            Print what to do about an alert.
 
-            Example: clustermgr-exporter runbook NoLeader --cluster=prod-z0
+            With a cluster, its name and members are filled into the commands.
+
+            Example: clustermgr-exporter runbook QuorumDown --cluster=prod-z0
 
             Exit code: 0 printed, 2 there is no such alert.
             """,

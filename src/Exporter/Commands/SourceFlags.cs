@@ -19,6 +19,8 @@ internal sealed class SourceFlags
             + "the alerts that it sends (default: the built-in rules). Example: --rules.file=clustermgr.rules.yaml"
     );
 
+    private readonly Option<string> _profile = CreateProfile();
+
     private readonly Option<string[]> _url = Flag.Texts(
         "--clustermgr.url=URL",
         "URL of a member to poll, instead of --config.file. Repeat it for every member of the cluster; a sidecar "
@@ -93,7 +95,7 @@ internal sealed class SourceFlags
     public SourceFlags(bool hidden = false, bool isOneOff = false, bool ofSite = false)
     {
         _isOneOff = isOneOff;
-        All = [_configFile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
+        All = [_configFile, _profile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
         foreach (var option in All)
         {
             option.Hidden |=
@@ -150,6 +152,7 @@ internal sealed class SourceFlags
 
         var source = new UrlSource(urls, values.MachineName) { Settings = Settings(values) };
         var rules = values.Text(_rules);
+        var isCompact = values.Read<bool?>(_profile, RulesReader.ParseIsCompact);
         if (urls.Length > 0)
         {
             if (!_isOneOff && File.Exists(defaultFile))
@@ -158,7 +161,12 @@ internal sealed class SourceFlags
                     $"{defaultFile} is ignored, since {urls[0].Origin} is given; remove that to use the file"
                 );
             }
-            return new ConfigSource(null, source) { Rules = rules, Origin = urls[0].Origin };
+            return new ConfigSource(null, source)
+            {
+                Rules = rules,
+                IsCompact = isCompact,
+                Origin = urls[0].Origin,
+            };
         }
         foreach (var (key, stray) in source.Settings)
         {
@@ -170,11 +178,17 @@ internal sealed class SourceFlags
             (stray.ByFlag ? values.Errors : values.Warnings).Add(stray.ByFlag ? text : $"{text}; it is ignored");
         }
         return file is not null
-                ? new ConfigSource(file.Text, null) { Rules = rules, Origin = $"{file.Text} ({file.Origin})" }
+                ? new ConfigSource(file.Text, null)
+                {
+                    Rules = rules,
+                    IsCompact = isCompact,
+                    Origin = $"{file.Text} ({file.Origin})",
+                }
             : File.Exists(defaultFile) || IsAccessDenied(defaultFile)
                 ? new ConfigSource(defaultFile, null)
                 {
                     Rules = rules,
+                    IsCompact = isCompact,
                     Origin = defaultFile,
                     IsDefault = true,
                 }
@@ -215,4 +229,12 @@ internal sealed class SourceFlags
         var name = $"--clustermgr.{key.Replace('_', '-')}";
         return (key, Flag.Text($"{name}={value}", $"{description}. Example: {name}={example}"));
     }
+
+    public static Option<string> CreateProfile() =>
+        Flag.Word(
+            "--rules.profile=NAME",
+            "Built-in rules: compact for a new site (default: rules.profile of the file, else classic). "
+                + "Example: --rules.profile=compact",
+            ["classic", "compact"]
+        );
 }

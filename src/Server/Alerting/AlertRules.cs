@@ -22,7 +22,10 @@ internal sealed record AlertRules : RuleSet
 
     public bool IsCompact { get; init; }
 
-    /// <summary>Whether the configuration names no rules file.</summary>
+    /// <summary>Null unless rules.profile is compact: otherwise each ticket is sent under its own name.</summary>
+    public TicketDelivery? Tickets { get; init; }
+
+    /// <summary>Whether the configuration says nothing about rules.</summary>
     public bool AreBuiltIn { get; init; }
 
     public ImmutableArray<string> PageSeverities { get; init; } = ["page"];
@@ -39,12 +42,17 @@ internal sealed record AlertRules : RuleSet
             .FirstOrDefault()
             ?.Value;
 
+    /// <inheritdoc cref="AlertList.PagesWithoutFor"/>
+    public ImmutableArray<Alert> PagesWithoutFor { get; init; } = [];
+
     public AlertRules Where(Func<Rule, bool> predicate) =>
         new(All.Where(predicate))
         {
             PageSeverities = PageSeverities,
             Failure = Failure,
             AreBuiltIn = AreBuiltIn,
+            Tickets = Tickets,
+            PagesWithoutFor = PagesWithoutFor,
         };
 
     public Severity GetSeverity(string severity) => PageSeverities.Contains(severity) ? Severity.Page : Severity.Ticket;

@@ -167,15 +167,22 @@ internal sealed class ClusterRuleEvaluator(
         )
         {
             AreRulesBuiltIn = Rules.AreBuiltIn,
+            IsCompactProfile = Rules.Tickets is not null,
+            PagesWithoutFor = Rules.PagesWithoutFor,
         };
 
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         alerts
-            .Where(alert => DirectRules.IsShown(alert.Rule))
+            .Where(alert => !alert.Rule.Traits.IsHidden)
             .OrderByDescending(alert => Rules.GetSeverity(alert.Labels["severity"]))
             .ThenBy(alert => Rules.All.IndexOf(alert.Rule, 0, ReferenceEqualityComparer.Instance))
             .ThenBy(alert => alert.Labels.ToString(), StringComparer.Ordinal)
             .Select(alert => CreateAlert(alert, at, wall));
+
+    public ImmutableSortedDictionary<string, string> GetSentLabels(ActiveAlert alert) =>
+        Rules.Tickets is { } tickets && tickets.Rules.Contains(alert.Rule.Name)
+            ? tickets.GetLabels(alert, GetSubject(GetSubjectLabels(alert)))
+            : alert.SortedLabels;
 
     public void Prune() => Store.Forget(_readers.GetLookbackSeconds, Active.Select(alert => alert.Labels));
 
@@ -256,6 +263,9 @@ internal sealed class ClusterRuleEvaluator(
         }
     }
 
+    private static Dictionary<string, string> GetSubjectLabels(ActiveAlert alert) =>
+        alert.Labels.Pairs.Where(label => !CommonLabels.Contains(label.Key)).ToDictionary();
+
     /// <summary>Builds the subject of an alert from its labels. The format is part of the JSON API.</summary>
     private string GetSubject(Dictionary<string, string> labels) =>
         labels switch
@@ -274,13 +284,13 @@ internal sealed class ClusterRuleEvaluator(
 
     private Alert CreateAlert(ActiveAlert alert, Instant at, DateTimeOffset wall)
     {
-        var subject = alert.Labels.Pairs.Where(label => !CommonLabels.Contains(label.Key)).ToList();
+        var subject = GetSubjectLabels(alert);
         var since = alert.GetSince(at.MonotonicSeconds, wall);
         var texts = alert.GetTexts(at, Site);
         return new(
             alert.Rule.ShortName,
             Rules.GetSeverity(alert.Labels["severity"]),
-            GetSubject(subject.ToDictionary()),
+            GetSubject(subject),
             texts.Sentence
         )
         {
@@ -292,6 +302,7 @@ internal sealed class ClusterRuleEvaluator(
             Kind = alert.Rule.Kind,
             Key = string.Join(' ', subject.Select(label => $"{label.Key}={label.Value}")),
             Labels = alert.SortedLabels,
+            SentLabels = GetSentLabels(alert),
             Since = since,
             FiresAt = alert.State == AlertState.Pending ? since + alert.Rule.For : null,
             FiredAt = alert.FiredAt is { } fired ? wall - TimeSpan.FromSeconds(at.MonotonicSeconds - fired) : null,

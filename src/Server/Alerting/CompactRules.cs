@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Classic;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting;
@@ -8,9 +8,6 @@ internal static class CompactRules
 {
     public const string File = "clustermgr-compact.rules.yaml";
     public const string TicketAlert = "ClustermgrTicket";
-
-    /// <summary>The series of other rules files from which the compact rules take over open pages.</summary>
-    public const string ClassicVote = "cluster_page:clustermgr_page:min";
 
     /// <summary>Rules that only Prometheus needs.</summary>
     public static readonly ImmutableArray<string> NotEvaluated =
@@ -27,17 +24,15 @@ internal static class CompactRules
 
     /// <summary>The compact rules deliver tickets, but do not decide them. So an exporter that evaluates them also
     /// needs the built-in ticket rules.</summary>
-    public static IEnumerable<Rule> AddTickets(List<Rule> compact, string severity) =>
-        compact.Concat(
-            from rule in DirectRules.LoadShipped().All
-            where !compact.Exists(own => own.Name == rule.Name)
-            where
-                !rule.IsAlert
-                || Ticket.IsDelivered(rule.ShortName, DirectRules.LoadShipped().GetSeverity(rule.Severity))
-                    && !DirectRules.IsWatchdog(rule)
-            select rule with
-            {
-                Labels = [.. rule.Labels.Select(label => label.Key == "severity" ? new(label.Key, severity) : label)],
-            }
-        );
+    public static IEnumerable<Rule> SelectTickets(AlertRules classic, List<Rule> compact, string severity) =>
+        from rule in classic.All
+        where !compact.Exists(own => own.Name == rule.Name)
+        where
+            rule.IsAlert
+                ? rule.Traits.IsDeliveredAsTicket(classic.GetSeverity(rule.Severity))
+                : !ClassicPages.IsOwnRecord(rule)
+        select rule with
+        {
+            Labels = [.. rule.Labels.Select(label => label.Key == "severity" ? new(label.Key, severity) : label)],
+        };
 }

@@ -1,4 +1,6 @@
 using Clustermgr.Configuration;
+using ClustermgrExporter.Alerting.Editing;
+using ClustermgrExporter.Classic;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.RuleEngine;
@@ -21,26 +23,61 @@ internal static partial class CustomRules
     /// <summary>Validates the configured rules file and adds its errors and warnings to the result.</summary>
     public static ConfigResult Check(ConfigResult loaded)
     {
-        if (loaded.Config?.Rules is not { } file)
+        if (loaded.Config is not { } config || (config.Rules is null && config.RuleSettings == RuleSettings.Default))
         {
             return loaded;
         }
-        var problems = new ConfigProblems(file.Path);
-        var rules = Parse(file.Text, problems);
-        WarnAboutGaps(rules, loaded.Config, problems);
-        var found = problems.ToResult(loaded.Config);
+        var ofBlock = new ConfigProblems(loaded.File ?? "");
+        var ofFile = new ConfigProblems(config.Rules?.Path ?? loaded.File ?? "");
+        var rules = Load(config, ofFile, ofBlock);
+        WarnAboutSeverities(rules, config, ofFile);
+        if (config.Rules is not null)
+        {
+            WarnAboutGaps(rules, ofFile);
+        }
+        ConfigResult[] results = [loaded, ofBlock.ToResult(config), ofFile.ToResult(config)];
         return loaded with
         {
-            Config = found.Config,
+            Config = ofBlock.HasErrors || ofFile.HasErrors ? null : config,
             RulesFailure = rules.Failure,
-            Errors = [.. loaded.Errors, .. found.Errors],
-            Warnings = [.. loaded.Warnings, .. found.Warnings],
+            Errors = [.. results.SelectMany(result => result.Errors)],
+            Warnings = [.. results.SelectMany(result => result.Warnings)],
             Reload = loaded.Reload is { } again ? () => Check(again()) : null,
         };
     }
 
+    /// <summary>Applies the block rules. A rules file takes the place of Prometheus' side of it.</summary>
+    public static AlertRules Load(ExporterConfig config, ConfigProblems ofFile, ConfigProblems ofBlock)
+    {
+        var settings = config.RuleSettings;
+        var editor = new RuleEditor(
+            settings.IsCompact,
+            (change, text) => ofBlock.Error(change.Line, text),
+            (change, text) => ofBlock.Warning(change.Line, text)
+        );
+        foreach (var change in settings.Changes)
+        {
+            if (config.Rules is not null && !editor.IsTicket(change.Alert))
+            {
+                ofBlock.Error(change.Line, $"{change.Origin} has no effect beside a rules file; remove one of the two");
+            }
+            editor.Apply(change);
+        }
+        var rules = Parse(
+            config.Rules?.Text ?? $"{editor.Rules}",
+            ofFile,
+            settings.IsCompact ? editor.ParseTickets() : null
+        );
+        if (settings.IsCompact && config.Rules is not null && rules.All.Any(ClassicPages.IsOwnAlert))
+        {
+            ofFile.Error(0, "has the classic rules, but the profile is compact; remove rules_file");
+        }
+        return rules;
+    }
+
     /// <summary>Parses a rules file. Rules that the exporter cannot evaluate are skipped with a warning.</summary>
-    public static AlertRules Parse(string text, ConfigProblems problems)
+    /// <param name="profileTickets">The rules that decide the tickets, if rules.profile is compact.</param>
+    public static AlertRules Parse(string text, ConfigProblems problems, AlertRules? profileTickets = null)
     {
         var read = new List<(YamlNode Node, Rule Rule)>();
         var skipped = new SortedDictionary<int, (string Name, string Reason)>();
@@ -86,9 +123,13 @@ internal static partial class CustomRules
         }
 
         var own = read.ConvertAll(entry => entry.Rule);
-        var rules = new AlertRules(tickets is null ? own : CompactRules.AddTickets(own, tickets.Severity))
+        List<Rule> added = tickets is null
+            ? []
+            : [.. CompactRules.SelectTickets(profileTickets ?? DirectRules.LoadShipped(), own, tickets.Severity)];
+        var rules = new AlertRules([.. own, .. added])
         {
-            IsCompact = tickets is not null,
+            IsCompact = tickets is not null || profileTickets is not null,
+            Tickets = profileTickets is null ? null : new(tickets?.Labels ?? [], [.. added.Select(rule => rule.Name)]),
             Failure = skipped
                 .Values.Where(entry => shipped.Contains(entry.Name))
                 .Select(entry => $"{entry.Name} cannot be evaluated: {entry.Reason}")
@@ -164,11 +205,11 @@ internal static partial class CustomRules
                 .Select(entry => entry.Rule.Name)
                 .Concat(series)
                 .Concat(CompactRules.NotEvaluated)
-                .Append(CompactRules.ClassicVote)
+                .Append(ClassicPages.Vote)
                 .Except(skippedNames)
                 .ToHashSet();
             var all = read.ConvertAll(entry => entry.Rule);
-            foreach (var (node, rule) in read.Where(entry => !DirectRules.NotSent.Contains(entry.Rule.Name)))
+            foreach (var (node, rule) in read.Where(entry => !entry.Rule.Traits.NeedsPrometheus))
             {
                 var missing = rule.Metrics.RemoveAll(known.Contains);
                 var isShipped =
@@ -191,8 +232,7 @@ internal static partial class CustomRules
         return empty;
     }
 
-    /// <summary>Warns about unknown severities, and about a truncated or outdated rules file.</summary>
-    private static void WarnAboutGaps(AlertRules rules, ExporterConfig config, ConfigProblems problems)
+    private static void WarnAboutSeverities(AlertRules rules, ExporterConfig config, ConfigProblems problems)
     {
         var other = rules
             .All.Where(rule => rule.IsAlert && rule.LabelTemplates.IsEmpty)
@@ -208,6 +248,11 @@ internal static partial class CustomRules
                     + "if it should page, add it to page_severities"
             );
         }
+    }
+
+    /// <summary>Warns about a truncated or outdated rules file.</summary>
+    private static void WarnAboutGaps(AlertRules rules, ConfigProblems problems)
+    {
         if (!rules.IsCompact && !rules.All.Any(DirectRules.IsWatchdog))
         {
             problems.Warning(

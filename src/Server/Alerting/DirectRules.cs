@@ -2,6 +2,7 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Telemetry;
 
@@ -22,42 +23,50 @@ internal static class DirectRules
     /// <summary>The value of the cluster label on alerts that are not about a single cluster.</summary>
     public const string AllClusters = "all clusters";
 
-    /// <summary>Alerts that only Prometheus can raise, because they are about scraping the exporter.</summary>
-    public static readonly ImmutableArray<string> NotSent =
-    [
-        "ClustermgrExporterAbsent",
-        "ClustermgrShardMismatch",
-        "ClustermgrLabelClash",
-        "ClustermgrNameClash",
-        "ClustermgrScrapeTooSlow",
-    ];
-
     public const string ShippedFile = "clustermgr.rules.yaml";
 
     private static readonly Lazy<AlertRules> Shipped = new(() => AlertRules.Parse(ReadShippedText(), ShippedFile));
 
     public static AlertRules LoadShipped() => Shipped.Value;
 
-    /// <summary>Loads the rules file of a validated configuration, or the built-in rules if it names no file.</summary>
+    /// <summary>Loads the rules of a validated configuration.</summary>
     /// <param name="skipped">The number of custom rules that the exporter cannot evaluate.</param>
     public static AlertRules Load(ExporterConfig config, out int skipped)
     {
         var problems = new ConfigProblems(config.Rules?.Path ?? "");
-        var rules = config.Rules is { } site ? CustomRules.Parse(site.Text, problems) : LoadShipped();
+        var areBuiltIn = config.Rules is null && config.RuleSettings == RuleSettings.Default;
+        var rules = areBuiltIn ? LoadShipped() : CustomRules.Load(config, problems, new(""));
         skipped = problems.ToResult(null).Warnings.Length;
-        return rules with { PageSeverities = config.PageSeverities, AreBuiltIn = config.Rules is null };
+        var pages =
+            from rule in config.RuleSettings.IsCompact ? rules.All : []
+            where Enum.TryParse<PageKind>(rule.ShortName, out _) && config.PageSeverities.Contains(rule.Severity)
+            select new Alert(rule.ShortName, Severity.Page, "", "") { SeverityLabel = rule.Severity };
+        return rules with
+        {
+            PageSeverities = config.PageSeverities,
+            AreBuiltIn = areBuiltIn,
+            PagesWithoutFor = [.. pages],
+        };
     }
 
     public static string ReadShippedText() => EmbeddedFile.Read(ShippedFile);
 
-    public static AlertRules SelectClusterRules(AlertRules rules) =>
-        rules.Where(rule =>
-            IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule) && IsUsed(rule, rules.All)
-        );
-
-    /// <summary>False for a series that is recorded only for dashboards, which cannot query the exporter.</summary>
-    private static bool IsUsed(Rule rule, ImmutableArray<Rule> all) =>
-        rule.IsAlert || all.Any(other => other.MayRead(rule.Name));
+    /// <summary>Selects the alerts about a cluster, and only the recording rules that they need.</summary>
+    public static AlertRules SelectClusterRules(AlertRules rules)
+    {
+        var candidates = rules
+            .All.Where(rule => IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule))
+            .ToList();
+        var needed = candidates.FindAll(rule => rule.IsAlert);
+        candidates.RemoveAll(rule => rule.IsAlert);
+        for (var i = 0; i < needed.Count; i++)
+        {
+            var read = candidates.FindAll(record => needed[i].MayRead(record.Name));
+            needed.AddRange(read);
+            candidates.RemoveAll(read.Contains);
+        }
+        return rules.Where(needed.ToHashSet().Contains);
+    }
 
     /// <summary>Whether the rule compares voters with sidecars; only Prometheus sees all sidecars.</summary>
     private static bool CountsSidecars(Rule rule) =>
@@ -69,21 +78,19 @@ internal static class DirectRules
 
     /// <summary>Whether the name belongs to a built-in alert that the exporter evaluates itself.</summary>
     public static bool IsShippedAlert(string name) =>
-        !NotSent.Contains(name) && LoadShipped().All.Any(rule => rule.IsAlert && rule.Name == name);
+        LoadShipped().All.Any(rule => rule.IsAlert && rule.Name == name && IsSent(rule));
 
     public static bool IsWatchdog(Rule rule) => rule.Name == Watchdog;
-
-    /// <summary>False for the alerts that only Alertmanager needs. Outage repeats its worst symptom.</summary>
-    public static bool IsShown(Rule rule) => !IsWatchdog(rule) && rule.ShortName != "Outage";
 
     /// <summary>Returns the cluster of a saved alert, or an empty string for an alert about the exporter.</summary>
     public static string GetCluster(SavedAlert alert) =>
         alert.Labels.GetValueOrDefault("cluster", "") is var cluster and not AllClusters
-        && !IsOnExporterSeries(alert.Labels.GetValueOrDefault("alertname", ""))
+        && !LoadShipped()
+            .All.Any(rule => rule.Name == alert.Labels.GetValueOrDefault("alertname") && rule.Traits.IsAboutExporter)
             ? cluster
             : "";
 
-    private static bool IsSent(Rule rule) => !NotSent.Contains(rule.Name);
+    private static bool IsSent(Rule rule) => !rule.Traits.NeedsPrometheus;
 
     /// <summary>Whether the rule is about the exporter: its first metric, followed through recording rules, is one of
     /// the exporter's own. Later metrics do not count, because rules about a cluster may read those too.</summary>
@@ -109,20 +116,11 @@ internal static class DirectRules
     /// <param name="missing">Metrics to ignore because the exporter does not have them at all.</param>
     public static bool MixesSeries(Rule rule, IReadOnlyCollection<Rule> all, ImmutableArray<string> missing) =>
         IsExporterRule(rule, all)
-        && !IsOnExporterSeries(rule.Name)
+        && !rule.Traits.IsAboutExporter
         && !rule
             .Metrics.Except(missing)
             .All(metric =>
                 ExporterMetrics.Contains(metric)
                 || all.Any(other => !other.IsAlert && other.Name == metric && IsExporterRule(other, all))
             );
-
-    private static bool IsOnExporterSeries(string alert) =>
-        alert
-            is "ClustermgrClusterUnwatched"
-                or "ClustermgrConfigNotLoaded"
-                or "ClustermgrExporterImpaired"
-                or "ClustermgrExporterCertificateExpires"
-                or "ClustermgrRulesOutdated"
-                or "ClustermgrExporterOutdated";
 }

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting;
@@ -13,6 +14,8 @@ internal static class RuleNames
             rule.Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal)
                 ? rule.Name[DirectRules.Prefix.Length..]
                 : rule.Name;
+
+        public AlertTraits Traits => AlertTraits.Of(rule.Name == rule.ShortName ? "" : rule.ShortName);
 
         public ConditionKind? Kind => ConditionKind.Find(LabelNames.ToSnakeCase(rule.ShortName));
     }

@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Alerting;
 /// <summary>The rules of one configuration, split into rules about clusters and rules about the exporter.</summary>
 internal sealed class RuleSelection
 {
-    private readonly (RulesFile? File, string Severities) _source;
+    private readonly (RulesFile? File, RuleSettings Settings, string Severities) _source;
 
     public RuleSelection(ExporterConfig config)
     {
@@ -35,7 +35,7 @@ internal sealed class RuleSelection
             return this;
         }
         var next = new RuleSelection(config);
-        return HasWatchdog && !next.HasWatchdog && (All.IsCompact || !next.All.IsCompact)
+        return config.Rules is not null && HasWatchdog && !next.HasWatchdog && (All.IsCompact || !next.All.IsCompact)
             ? throw new InvalidDataException(
                 $"{config.Rules?.Path} ends without ClustermgrWatchdog, the last rule, "
                     + "and may be truncated; restart the "
@@ -44,6 +44,6 @@ internal sealed class RuleSelection
             : next;
     }
 
-    private static (RulesFile?, string) GetSource(ExporterConfig config) =>
-        (config.Rules, string.Join(',', config.PageSeverities));
+    private static (RulesFile?, RuleSettings, string) GetSource(ExporterConfig config) =>
+        (config.Rules, config.RuleSettings, string.Join(',', config.PageSeverities));
 }

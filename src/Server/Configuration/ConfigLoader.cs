@@ -17,7 +17,11 @@ internal static class ConfigLoader
             var full = Path.GetFullPath(path);
             return Load() with { Reload = Load };
 
-            ConfigResult Load() => Parse(text, path, Path.GetDirectoryName(full) ?? "/", environment, FormatFlags);
+            ConfigResult Load() =>
+                Parse(text, path, Path.GetDirectoryName(full) ?? "/", environment, FormatFlags) with
+                {
+                    File = path,
+                };
 
             string FormatFlags(string cluster) =>
                 $"--config.file={ShellText.Quote(full)} --cluster={ShellText.Quote(cluster)}";

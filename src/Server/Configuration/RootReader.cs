@@ -40,6 +40,7 @@ internal static class RootReader
             DnsServers = top.ParseEach("dns_servers", ParseDnsServer),
             Paging = PagingReader.Read(top),
             Links = ReadLinks(top),
+            RuleSettings = RulesReader.ReadSettings(top),
             Rules = top.Parse(
                 "rules_file",
                 (string path, out string error) => RulesReader.Read(path, context.Folder, out error)

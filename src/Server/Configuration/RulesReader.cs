@@ -18,6 +18,49 @@ internal static class RulesReader
         return file.Text is { } text ? new(full, text) : null;
     }
 
+    public static RuleSettings ReadSettings(ConfigSection top)
+    {
+        if (top.Section("rules") is not { } rules)
+        {
+            return RuleSettings.Default;
+        }
+        var isCompact = rules.Parse<bool?>("profile", ParseIsCompact) ?? false;
+        List<RuleChange> changes = [];
+        var set = rules.Section("set");
+        foreach (var alert in set?.TakeKeys() ?? [])
+        {
+            var keys = set!.Section(alert);
+            foreach (var key in keys?.TakeKeys() ?? [])
+            {
+                changes.Add(new(keys!.GetPath(key), alert, key, keys.Text(key) ?? "") { Line = keys.GetLine(key) });
+            }
+        }
+        foreach (var alert in rules.Texts("drop"))
+        {
+            changes.Add(new(rules.GetPath("drop"), alert) { Line = rules.GetLine("drop") });
+        }
+        return new(isCompact, [.. changes]);
+    }
+
+    /// <summary>Replaces the configured profile with that of the command line.</summary>
+    public static ConfigResult OverrideProfile(ConfigResult loaded, bool isCompact) =>
+        loaded with
+        {
+            Config = loaded.Config is { } config
+                ? config with
+                {
+                    RuleSettings = config.RuleSettings with { IsCompact = isCompact },
+                }
+                : null,
+            Reload = loaded.Reload is { } again ? () => OverrideProfile(again(), isCompact) : null,
+        };
+
+    public static bool? ParseIsCompact(string profile, out string error)
+    {
+        error = profile is "compact" or "classic" ? "" : $"is {Quoted.From(profile)}; write compact or classic";
+        return profile == "compact";
+    }
+
     /// <summary>Replaces the configured rules file with the file given on the command line.</summary>
     public static ConfigResult Override(ConfigResult loaded, FlagValue path)
     {

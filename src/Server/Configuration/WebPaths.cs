@@ -28,6 +28,7 @@ internal static class WebPaths
         OperationsFile,
         "alerting.md",
         "alerting-reference.md",
+        "alerting-classic.md",
         "metrics.md",
     ];
 
@@ -51,6 +52,7 @@ internal static class WebPaths
         ServiceDiscovery,
         "/alerting.md",
         "/alerting-reference.md",
+        "/alerting-classic.md",
         "/metrics.md",
         "/operations.md",
     ];

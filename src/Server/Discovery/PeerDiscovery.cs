@@ -26,6 +26,9 @@ internal sealed class PeerDiscovery(
     private readonly CollectorFactory _collectors = new(time);
     private readonly NeighbourNames _names = new();
     private readonly HashSet<string> _warned = [];
+
+    /// <summary>The last name of each peer, in case it is found again while its sidecar is down.</summary>
+    private readonly Dictionary<(ulong Node, string Url), string> _formerNames = [];
     private Task? _running;
     private ExporterConfig? _config;
     private FoundPeers? _found;
@@ -186,7 +189,7 @@ internal sealed class PeerDiscovery(
             }
             var exporter = new UriBuilder(pages) { Host = new Uri(peer.Url).Host }.Uri;
             var name = await _names.FindAsync(exporter, cluster.Name, peer.Node, connections, ct);
-            return peer with { Name = name ?? peer.Name };
+            return peer with { Name = name ?? _formerNames.GetValueOrDefault((peer.Node, peer.Url), peer.Name) };
         }
     }
 
@@ -202,6 +205,10 @@ internal sealed class PeerDiscovery(
         var haveChanged = !GetKnown(own).SequenceEqual(others);
         if (haveChanged)
         {
+            foreach (var peer in GetKnown(own).Concat(others))
+            {
+                _formerNames[(peer.Node, peer.Url)] = peer.Name;
+            }
             _found = new(PeerFile.Version, $"{own.Url}", others);
             file?.Save(_found);
         }

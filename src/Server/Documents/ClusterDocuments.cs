@@ -35,8 +35,8 @@ internal class ClusterSummary(ClusterStatus status, int maxFindings, string runb
 
     public string Words => status.VerdictText;
 
-    public int Pages => status.Pages;
-    public int Tickets => status.Alerts.Length - Pages;
+    public int Pages => status.Counts.Pages;
+    public int Tickets => status.Counts.Tickets;
 
     public ClientAnswerDocument? ClientWrites => Describe(Analysis.Clients.Writes);
 

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis;
+using ClustermgrExporter.Classic;
 using ClustermgrExporter.Exposition.Families;
 
 namespace ClustermgrExporter.Exposition;
@@ -22,6 +23,7 @@ internal static class Catalogue
         .. CanaryFamilies.All,
         .. AccessFamilies.All,
         .. ConditionFamilies.All,
+        .. ClassicFamilies.All,
         .. PageFamilies.All,
     ];
 

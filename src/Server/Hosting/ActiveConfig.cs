@@ -243,7 +243,11 @@ internal sealed class ActiveConfig : IAsyncDisposable
                 ]
             );
         }
-        var (rules, sent, wereFilesValid) = (_config.Rules, _alerting is not null, _files.IsValid);
+        var (rules, sent, wereFilesValid) = (
+            (_config.Rules, _config.RuleSettings),
+            _alerting is not null,
+            _files.IsValid
+        );
         var (change, errors) = await TryApplyAsync(config, result.Alerting);
         if (change is null)
         {
@@ -255,7 +259,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         _state = CreateState(config).WithRemoved(_state, change.Unwatched, config);
         // A reload changes the set of watched files and so triggers a re-read. Log that only if it had an effect.
         var more =
-            (config.Rules == rules ? "" : "; other rules apply")
+            ((config.Rules, config.RuleSettings) == rules ? "" : "; other rules apply")
             + (
                 (_alerting is not null) == sent ? ""
                 : sent ? "; alerts are no longer sent"

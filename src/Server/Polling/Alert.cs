@@ -1,10 +1,12 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>A pending or firing alert of a cluster, with its rendered texts. The rules that raise alerts are in
-/// alerts/clustermgr.rules.yaml.</summary>
+/// <summary>A pending or firing alert of a cluster, with its rendered texts.</summary>
 /// <param name="Name">The alert name without the prefix "Clustermgr", such as NoLeader.</param>
 /// <param name="Subject">The affected member, peer, disk, IDC or switch; empty for the whole cluster.</param>
 /// <param name="Sentence">A one-line description of the problem, with the current values.</param>
@@ -31,16 +33,35 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// <summary>The CLI command that the rule suggests as the next step; empty if the rule suggests none.</summary>
     public string Command { get; init; } = "";
 
-    /// <summary>Whether the suggested command fixes the problem instead of only showing details.</summary>
-    public bool HasFix =>
-        Command.Length > 0
-        && Name switch
-        {
-            "RepairOffWithBrokenDisks" => true,
-            // Deletions may have been stopped on purpose, so these alerts only suggest listing the switches.
-            "TaskSwitchOff" or "TaskSwitchUnexpected" => Labels.GetValueOrDefault("task") != "blob_delete",
-            _ => false,
-        };
+    public AlertTraits Traits => AlertTraits.Of(Name);
+
+    /// <summary>The labels that Alertmanager gets. They differ for a ticket of the compact profile.</summary>
+    public ImmutableSortedDictionary<string, string> SentLabels
+    {
+        get => field ?? Labels;
+        init;
+    }
+
+    public bool IsPage => Severity == Severity.Page;
+
+    public bool IsFiring => FiresAt is null;
+
+    /// <summary>The condition that raised this alert. If only a PromQL rule decides the condition, or it has cleared,
+    /// this is a cluster-wide placeholder of the same kind.</summary>
+    public Condition? Condition { get; private init; }
+
+    /// <summary>The open page that this alert delivers; null for other alerts.</summary>
+    public Page? Page { get; private init; }
+
+    public Incident? Incident { get; private init; }
+
+    public PageKey? PageKey =>
+        Enum.TryParse<PageKind>(Name, out var kind)
+            ? new(kind, GetLabel("subject"), GetLabel("host"), GetLabel("disk_id"))
+            : null;
+
+    /// <summary>Deletions may have been stopped on purpose, so their command only lists the switches.</summary>
+    public bool HasFix => Command.Length > 0 && Traits.CommandFixes && GetLabel("task") != "blob_delete";
 
     /// <summary>The title of the incident that the sentence describes; null if the rule has its own text.</summary>
     public string? IncidentTitle { get; init; }
@@ -59,21 +80,31 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 
     public string Anchor => $"clustermgr{Name.ToLowerInvariant()}";
 
-    /// <summary>Finds the condition that raised this alert. If only a PromQL rule decides the condition, or it has
-    /// cleared, returns a cluster-wide placeholder of the same kind.</summary>
-    public Condition? FindCondition(ClusterAnalysis analysis) =>
-        analysis.Diagnosis.Holding.FirstOrDefault(condition =>
-            condition.Kind.Name == GetLabel("condition")
-            && condition.Subject
-                == new Subject(
-                    GetLabel("member"),
-                    GetLabel("peer"),
-                    GetLabel("host"),
-                    GetLabel("idc"),
-                    GetLabel("task"),
-                    GetLabel("disk_id")
-                )
-        ) ?? Kind?.No;
+    /// <summary>Sets the alert's condition, page and incident.</summary>
+    public Alert Link(ClusterAnalysis analysis)
+    {
+        var (name, key) = (GetLabel("condition"), PageKey);
+        var subject = new Subject(
+            GetLabel("member"),
+            GetLabel("peer"),
+            GetLabel("host"),
+            GetLabel("idc"),
+            GetLabel("task"),
+            GetLabel("disk_id")
+        );
+        var condition =
+            analysis.Diagnosis.Holding.FirstOrDefault(held => held.Kind.Name == name && held.Subject == subject)
+            ?? Kind?.No;
+        var page = key is null ? null : analysis.Paging.Open.FirstOrDefault(open => open.Key == key);
+        return this with
+        {
+            Condition = condition,
+            Page = page,
+            Incident =
+                analysis.FindIncident(condition)
+                ?? analysis.Incidents.FirstOrDefault(incident => incident.Cause == page?.Cause),
+        };
+    }
 
     /// <summary>Whether the alert stays pending for longer than <see cref="Outlook"/>. For example, a repaired disk may
     /// wait days for its replacement while the cluster is healthy.</summary>

@@ -5,6 +5,7 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
+using ClustermgrExporter.Classic;
 
 namespace ClustermgrExporter.Polling;
 
@@ -13,6 +14,19 @@ namespace ClustermgrExporter.Polling;
 [JsonConverter(typeof(NeverSerialized))]
 internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Fault = null)
 {
+    private Lazy<ImmutableArray<Alert>>? _alerts;
+
+    /// <summary>A copy links its alerts again, because it may have another analysis.</summary>
+    private ClusterStatus(ClusterStatus original)
+    {
+        (Analysis, Fault, Evaluated, Tickets) = (
+            original.Analysis,
+            original.Fault,
+            original.Evaluated,
+            original.Tickets
+        );
+    }
+
     /// <summary>The result of the last evaluation of the alert rules; null before the first.</summary>
     public AlertList? Evaluated { get; init; }
 
@@ -24,7 +38,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     /// <summary>The pending and firing alerts, worst first. Empty until every member has been polled, because partial
     /// data would look like a failure.</summary>
-    public ImmutableArray<Alert> Alerts => IsEvaluated ? Evaluated!.Alerts : [];
+    public ImmutableArray<Alert> Alerts => IsEvaluated ? (_alerts ??= new(() => Evaluated!.Link(Analysis))).Value : [];
 
     public ClusterVerdict Verdict => ClusterVerdict.FromStatus(this);
 
@@ -33,71 +47,37 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     public string VerdictText => $"{VerdictMessage}";
 
-    public int Pages => Alerts.Count(alert => alert.Severity == Severity.Page);
+    public AlertCounts Counts => AlertCounts.Of(Alerts.Select(alert => (alert.IsPage, alert.IsFiring)));
 
-    public int FiringPages => Alerts.Count(alert => alert is { Severity: Severity.Page, FiresAt: null });
-
-    /// <summary>Whether somebody is being woken. Without a rules file, the exporter's pages stand in for the built-in
-    /// alerts, except for those that compare samples over time.</summary>
-    public bool IsPaging =>
-        Evaluated is { AreRulesBuiltIn: true }
-            ? !Analysis.Paging.Open.IsEmpty
-                || Alerts.Any(alert =>
-                    alert
-                        is {
-                            FiresAt: null,
-                            Name: "WritableSpaceCritical" or "CommitWentBack" or "BlobsLost" or "TestPage"
-                        }
-                )
-            : FiringPages > 0;
+    /// <summary>Whether somebody is being woken for a fault that is not over, or clients are at risk.</summary>
+    public bool IsCritical =>
+        !IsOver && (Incidents is [{ IsUrgent: true }, ..] || (IsPaging && Incidents is not [{ IsOver: true }]));
 
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
     public bool IsOver =>
         Incidents.IsEmpty
-        && Alerts.Where(alert => alert.FiresAt is null).ToList() is { Count: > 0 } firing
+        && Alerts.Where(alert => alert.IsFiring).ToList() is { Count: > 0 } firing
         && firing.TrueForAll(alert =>
             alert.FiredAt is not null
             && (
-                alert.FindCondition(Analysis) is { } condition
+                alert.Condition is { } condition
                     ? Analysis.Diagnosis.GetState(condition) == ConditionState.No
-                    : FindPage(alert) is { State: PageState.Recovering or PageState.Resolved }
+                    : alert.Page is { State: PageState.Recovering or PageState.Resolved }
             )
         );
 
-    /// <summary>A sort key that ranks clusters by impact, then by the number of alerts; 0 if healthy. A cluster whose
-    /// state is unknown ranks as if its clients were at risk.</summary>
-    public int Urgency
-    {
-        get
-        {
-            var verdict = Verdict.Kind;
-            if (verdict == VerdictKind.Healthy)
-            {
-                return 0;
-            }
-            var impact =
-                Incidents is [var worst, ..] ? worst.Impact
-                : verdict == VerdictKind.Unknown ? Impact.ClientsSoon
-                : Impact.None;
-            if (impact == Impact.None && Pages > 0 && !IsOver)
-            {
-                impact = Impact.LessRedundancy;
-            }
-            return GetUrgency(impact) + (10 * FiringPages) + Alerts.Length + Incidents.Length;
-        }
-    }
+    public int Urgency => Counts.GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact, IsOver);
+
+    private bool IsPaging =>
+        Evaluated is { AreRulesBuiltIn: true } ? ClassicPages.IsPaging(this) : Counts.FiringPages > 0;
 
     private bool IsEvaluated => Snapshot.PolledOnce && Evaluated is not null;
-
-    public static int GetUrgency(Impact impact) => 1000 * (1 + (int)Impact.None - (int)impact);
 
     /// <summary>Ticket alerts that are hours from firing and belong to no incident. Views collapse them.</summary>
     public ImmutableArray<Alert> DistantTickets =>
         [
             .. Alerts.Where(alert =>
-                alert.Severity == Severity.Ticket
-                && alert.IsLongPending(Snapshot.WallClockAt)
-                && FindIncident(alert) is null
+                !alert.IsPage && alert.IsLongPending(Snapshot.WallClockAt) && alert.Incident is null
             ),
         ];
 
@@ -116,25 +96,15 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
             )
         );
 
-    /// <summary>Finds the incident of an alert, by its condition or by its page.</summary>
-    public Incident? FindIncident(Alert alert) =>
-        Analysis.FindIncident(alert.FindCondition(Analysis))
-        ?? Incidents.FirstOrDefault(incident => incident.Cause == FindPage(alert)?.Cause);
-
     /// <summary>Returns an alert's text without the incident's title and remediation, which are shown
     /// separately.</summary>
     public string GetDetail(Alert alert) =>
-        alert.FindCondition(Analysis) is { } own
+        alert.Condition is { } own
         && Analysis.FindOwnIncident(own) is { } incident
         && alert.IncidentTitle == incident.Title
             ? Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? ""
-        : FindPage(alert) is { } page && page.Title == FindIncident(alert)?.Title
+        : alert.Page is { } page && page.Title == alert.Incident?.Title
             ? (page.Key.Subject.Length > 0 ? $"{page.Key.Subject}." : "")
-        : FindPage(alert) is { } other && FindIncident(alert) is not null ? $"{other.Title}."
+        : alert.Page is { } other && alert.Incident is not null ? $"{other.Title}."
         : alert.Sentence;
-
-    private Page? FindPage(Alert alert) =>
-        Analysis.Paging.Open.FirstOrDefault(page =>
-            $"{page.Key.Kind}" == alert.Name && page.Key.Subject == alert.Labels.GetValueOrDefault("subject", "")
-        );
 }

@@ -17,17 +17,18 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
     {
         var analysis = status.Analysis;
         var sidecar = analysis.Snapshot.Settings.Sidecar;
-        var rules = status.Evaluated ?? AlertList.None;
-        var alerts = rules.Alerts.RemoveAll(alert => alert.IsLongPending(analysis.Snapshot.WallClockAt));
+        var alerts = status.Alerts.RemoveAll(alert => alert.IsLongPending(analysis.Snapshot.WallClockAt));
         var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
         if (FindUnknownReason(status, sidecar, alerts.IsEmpty) is { } reason)
         {
             return new(VerdictKind.Unknown, worst ?? UiMessages.Undetermined(reason));
         }
-        if (alerts.IsEmpty && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
+        var isPageDue =
+            status.Evaluated is { IsCompactProfile: true } && worst is not null && !analysis.Paging.Timers.IsEmpty;
+        if (alerts.IsEmpty && !isPageDue && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
             // A pending alert is a finding, also for the exit code of status, however long it still waits.
-            return rules.Alerts is { IsEmpty: false, Length: var distant }
+            return status.Alerts is { IsEmpty: false, Length: var distant }
                 ? new(VerdictKind.Findings, UiMessages.NothingWrongNow(Pending(distant)))
                 : new(
                     VerdictKind.Healthy,
@@ -40,9 +41,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Findings, worst);
         }
-        var firing = rules.Alerts.RemoveAll(alert => alert.FiresAt is not null);
-        var pages = firing.Count(alert => alert.Severity == Severity.Page);
-        var tickets = firing.Length - pages;
+        var (pages, pendingPages, tickets, pendingTickets) = status.Counts;
         var now =
             pages > 0 && tickets > 0 ? UiMessages.And(Counted(pages, "page"), Counted(tickets, "ticket"))
             : pages > 0 ? Counted(pages, "page")
@@ -52,7 +51,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Findings, UiMessages.RecoveredStillFiring(now!));
         }
-        var pending = rules.Alerts.Length - firing.Length;
+        var pending = pendingPages + pendingTickets;
         Message?[] parts = [now, pending == 0 ? null : Pending(pending)];
         return new(VerdictKind.Findings, parts.OfType<Message>().Aggregate(UiMessages.NotHealthy, Messages.List));
     }

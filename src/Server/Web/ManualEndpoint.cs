@@ -41,7 +41,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             {
                 WebPaths.RunbooksFile => UiMessages.Runbooks,
                 WebPaths.OperationsFile => Message.Verbatim("Operations"),
-                "alerting.md" or "alerting-reference.md" => UiMessages.Alerting,
+                "alerting.md" or "alerting-reference.md" or "alerting-classic.md" => UiMessages.Alerting,
                 _ => Message.Verbatim("Metrics reference"),
             },
             Language = isChinese ? Language.Chinese : Language.English,

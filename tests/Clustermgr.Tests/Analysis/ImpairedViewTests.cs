@@ -6,10 +6,11 @@ namespace Clustermgr.Tests.Analysis;
 public sealed class ImpairedViewTests
 {
     [Theory]
-    [InlineData("b", 12, Outcome.Timeout, true)]
+    [InlineData("b", 26, Outcome.Timeout, true)]
+    [InlineData("b", 22, Outcome.Timeout, false)] // a new leader serves reads while its /stat still pauses
     [InlineData("b", 11, Outcome.Timeout, false)] // the read may predate the failures
-    [InlineData("b", 12, Outcome.Auth, false)]
-    [InlineData("b", 12, Outcome.Ok, false)]
+    [InlineData("b", 26, Outcome.Auth, false)]
+    [InlineData("b", 26, Outcome.Ok, false)]
     [InlineData("a", 40, Outcome.Timeout, false)] // a leader briefly serves reads without a majority
     [InlineData("a", 41, Outcome.Timeout, true)]
     public void OnlyAQuorumReadAfterThePeerFailuresProvesThatTheClusterWorks(

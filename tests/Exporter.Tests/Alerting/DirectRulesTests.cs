@@ -13,7 +13,10 @@ public sealed class DirectRulesTests
         var named = Regex
             .Matches(block, @"^\| (Clustermgr\w+) \|", RegexOptions.Multiline)
             .Select(row => row.Groups[1].Value);
-        Assert.Equal(DirectRules.NotSent, named);
+        Assert.Equal(
+            DirectRules.LoadShipped().All.Where(rule => rule.Traits.NeedsPrometheus).Select(rule => rule.Name),
+            named
+        );
 
         var shipped = DirectRules.LoadShipped();
         var sent = DirectRules

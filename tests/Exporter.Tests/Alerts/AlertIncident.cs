@@ -32,7 +32,10 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     public bool DecidesTickets { get; init; }
 
     /// <summary>The tickets that the compact rules must deliver as ClustermgrTicket, sorted.</summary>
-    public IEnumerable<string> Tickets => Matrix.TicketNames.Intersect(Raises);
+    public IEnumerable<string> Tickets => Matrix.TicketNames.Intersect(Raises).Remove(OnlyClassic);
+
+    /// <summary>A ticket that becomes due when no exporter is left to decide it.</summary>
+    public string OnlyClassic { get; init; } = "";
 
     /// <summary>Symptoms fire without Outage if the configuration has a mistake, or delays their page.</summary>
     public bool HasNoOutage { get; init; }

@@ -23,7 +23,7 @@ public sealed class AlertingDocumentTests
               - alertname: MyClustermgrSlow
                 eval_time: 10m
                 exp_alerts:
-                  - exp_labels: { cluster: z0, member: a, severity: ticket }
+                  - exp_labels: { cluster: z0, member: a, severity: warning }
                     exp_annotations: { summary: 'a of z0 takes 2s for /stat' }
 
         """;

@@ -59,15 +59,6 @@ public sealed partial class CatalogTests
     }
 
     [Fact]
-    public void AClassicAlertWaitsAsLongAsItsPageUnlessTheCatalogSaysOtherwise() =>
-        Assert.Empty(
-            from trigger in PageTrigger.All
-            from rule in Matrix.Rules.All
-            where rule.ShortName == trigger.Name && rule.For != trigger.ClassicDelay
-            select $"{rule.Name} waits {rule.For}, not {trigger.ClassicDelay}"
-        );
-
-    [Fact]
     public void RulesReadOnlyConditionsOfTheCatalog() =>
         Assert.All(
             ConditionName()

@@ -248,7 +248,7 @@ public sealed class FailingClientsTests
         var pages = Play(5, "2:00 service ACCESS off").GetSentPages(Matrix.Compact);
 
         Assert.Equal((ClientCan.No, VerdictKind.Findings), (report.Analysis.Clients.Writes?.Answer, report.Kind));
-        Assert.NotNull(report.GetWorst(onlyNow: true));
+        Assert.NotNull(report.Counts.GetWorst(onlyFiring: true));
         Assert.Equal(["AllClientsFail"], pages.Select(page => page.Alert).Distinct());
     }
 

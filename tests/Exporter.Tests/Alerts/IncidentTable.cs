@@ -129,6 +129,7 @@ internal static class IncidentTable
                 RaisesWithSidecars = AlertIncident.AddOutage(value.Split(',', StringSplitOptions.RemoveEmptyEntries)),
             },
             "sidecar-pages" => incident with { PagesWithSidecars = value.Split(',') },
+            "only-classic" => incident with { OnlyClassic = value },
             "clash" => incident with
             {
                 LabelsClash = at =>

@@ -27,7 +27,7 @@ internal static class Matrix
     public static ImmutableSortedSet<string> TicketNames { get; } =
     [
         .. from rule in DirectRules.SelectClusterRules(Rules).All
-        where rule.IsAlert && Ticket.IsDelivered(rule.ShortName, Rules.GetSeverity(rule.Severity))
+        where rule.IsAlert && rule.Traits.IsDeliveredAsTicket(Rules.GetSeverity(rule.Severity))
         select rule.ShortName,
     ];
 

@@ -39,7 +39,7 @@ public sealed class MatrixTests
     public static TheoryData<string> Direct =>
         Incidents.SelectNames(incident =>
             incident is { Watching: ExporterPlacement.Central, LabelsClash: null, Also: null }
-            && !incident.Raises.Any(alert => DirectRules.NotSent.Contains(AlertTimeline.Prefix + alert))
+            && !incident.Raises.Any(alert => AlertTraits.Of(alert).NeedsPrometheus)
         );
 
     /// <summary>Without Prometheus, the exporter evaluates each cluster separately, using only that cluster's

@@ -111,6 +111,12 @@ internal sealed partial record Rules(ImmutableArray<ShippedRule> All)
 
     private static Rules Parse(string text)
     {
+        // Join the lines of each quoted annotation, as YAML does.
+        text = Regex.Replace(
+            text,
+            @"(?m)^ {6}\w+: (&\w+ )?'[^']*'$",
+            quoted => Regex.Replace(quoted.Value, @"\n *", " ")
+        );
         // Inline YAML anchors, so that each rule can be used without the rule that defines the anchor.
         foreach (Match shared in Shared().Matches(text))
         {

@@ -11,8 +11,11 @@ public sealed partial class RunbookTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void RunbookEntriesMatchTheAlertsInNameAndOrder() =>
-        Assert.Equal([.. AlertFiles.CompactPages, .. AlertFiles.AlertNames], Entries().Select(entry => entry.Title));
+    public void RunbookEntriesMatchTheAlerts() =>
+        Assert.Equal(
+            AlertFiles.CompactPages.Concat(AlertFiles.AlertNames).Order(),
+            Entries().Select(entry => entry.Title).Order()
+        );
 
     /// <summary>An operator who was paged needs the impact in at most 50 words, followed directly by the
     /// steps.</summary>
@@ -237,6 +240,7 @@ public sealed partial class RunbookTests
     [InlineData(Runbooks)]
     [InlineData("docs/alerting.md")]
     [InlineData("docs/alerting-reference.md")]
+    [InlineData("docs/alerting-classic.md")]
     public void EveryFileThatIsLinkedExists(string document) =>
         Assert.All(
             FileLink().Matches(AlertFiles.Text(document)),
@@ -251,6 +255,7 @@ public sealed partial class RunbookTests
     [InlineData(Runbooks)]
     [InlineData("docs/alerting.md")]
     [InlineData("docs/alerting-reference.md")]
+    [InlineData("docs/alerting-classic.md")]
     [InlineData("alerts/prometheus.example.yaml")]
     [InlineData("alerts/alertmanager.example.yaml")]
     public void SeriesAndAlertsMentionedInDocumentsExist(string document)

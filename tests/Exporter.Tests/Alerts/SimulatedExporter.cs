@@ -11,7 +11,9 @@ internal sealed class SimulatedExporter
 
     private static readonly HashSet<string> ReadMetrics = [.. Rules.Shipped.Metrics, .. Rules.Compact.Metrics];
 
-    private static readonly AlertRules TicketRules = DirectRules.SelectClusterRules(Matrix.Rules);
+    private static readonly AlertRules TicketRules = new RuleSelection(
+        new() { Clusters = [], RuleSettings = new(IsCompact: true, []) }
+    ).ClusterRules;
 
     private readonly string _instance;
     private readonly Func<HttpMessageHandler> _members;

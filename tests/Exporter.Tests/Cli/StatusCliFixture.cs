@@ -16,6 +16,8 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
 
     public bool NeedsProof { get; init; }
 
+    public RuleSettings Rules { get; init; } = RuleSettings.Default;
+
     /// <summary>Simulated duration of the last run.</summary>
     public TimeSpan Took { get; private set; }
 
@@ -92,7 +94,12 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     )
     {
         var began = Clock.GetUtcNow();
-        var polling = new StatusPoll(new ExporterConfig { Clusters = [.. clusters] }, transport, Clock, Log.Logger)
+        var polling = new StatusPoll(
+            new ExporterConfig { Clusters = [.. clusters], RuleSettings = Rules },
+            transport,
+            Clock,
+            Log.Logger
+        )
         {
             SimulatedRemoval = without,
             Volumes = Scans,

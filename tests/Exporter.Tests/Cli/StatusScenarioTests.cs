@@ -43,7 +43,7 @@ public sealed class StatusScenarioTests
             evaluator.Evaluate(evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow()), isComplete: true);
             fixture.Clock.Advance(TimeSpan.FromSeconds(second < 300 ? 10 : 0));
         }
-        var due = evaluator.Active.Where(alert => DirectRules.IsShown(alert.Rule)).ToList();
+        var due = evaluator.Active.Where(alert => !alert.Rule.Traits.IsHidden).ToList();
         var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), config));
         running.Stop();
 

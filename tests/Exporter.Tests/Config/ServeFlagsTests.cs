@@ -298,6 +298,7 @@ public sealed class ServeFlagsTests
                             or "/metrics.md"
                             or "/alerting.md"
                             or "/alerting-reference.md"
+                            or "/alerting-classic.md"
                             or "/operations.md"
                         ),
                     TelemetryPath.Validate(path).Length > 0

@@ -22,6 +22,27 @@ public sealed class PeerDiscoveryTests : IDisposable
 
     public void Dispose() => _cluster.Dispose();
 
+    [Fact]
+    public async Task APeerThatIsFoundAgainWhileItsSidecarIsDownKeepsItsName()
+    {
+        var (third, besideThird) = await StartAsync(3);
+        await using var _ = third;
+        var (second, registry) = await StartAsync(2, besideThird);
+        await using var __ = second;
+        second.Peers.OwnUrl = new("http://here:19998/");
+        await RunUntilAsync(registry, analysis => analysis.Snapshot.Members.Any(member => member.Name == "cm-3:9998"));
+        var refused = new HttpRequestException("refused", new SocketException((int)SocketError.ConnectionRefused));
+
+        _intercept = url => url.Host is "10.0.0.1" or "10.0.0.3" ? throw refused : null;
+        await RunUntilAsync(registry, analysis => analysis.Snapshot.Members.Length == 1);
+        _intercept = url => url.Port == 19998 ? throw refused : null;
+        var found = await RunUntilAsync(registry, analysis => analysis.Snapshot.Members.Length == 3);
+
+        Assert.Contains("cm-3:9998", found.Snapshot.Members.Select(member => member.Name));
+        await registry.StopAsync();
+        await besideThird.StopAsync();
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

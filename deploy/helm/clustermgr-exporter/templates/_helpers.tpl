@@ -75,7 +75,14 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- end }}
 {{- $files := dict }}
 {{- $rules := include "clustermgr-exporter.rules" . }}
-{{- if ne $rules (.Files.Get "files/clustermgr.rules.yaml" | fromYaml | toYaml) }}
+{{- $builtIn := "files/clustermgr.rules.yaml" }}
+{{- $tickets := include "clustermgr-exporter.ticketChanges" . | fromYaml }}
+{{- /* The block renames the tickets that the exporter sends itself, so such a release must ask for it. */}}
+{{- if and (eq .Values.rules.profile "compact") (or $tickets $config.rules (not $config.alerting)) }}
+  {{- $_ := set $config "rules" (merge (dict "profile" "compact") $tickets ($config.rules | default dict)) }}
+  {{- $builtIn = "files/clustermgr-compact.rules.yaml" }}
+{{- end }}
+{{- if ne $rules (.Files.Get $builtIn | fromYaml | toYaml) }}
   {{- if $config.rules_file }}
     {{- fail "config.rules_file would hide the changes in rules and alertmanagerConfig from the exporter: remove it" }}
   {{- end }}

@@ -6,7 +6,10 @@
 {{- if not $file.groups }}
   {{- fail "files/clustermgr.rules.yaml has no rules. It is a symbolic link: use a clone that has links, or the packaged chart" }}
 {{- end }}
-{{- $changes := .Values.rules }}
+{{- $changes := deepCopy .Values.rules }}
+{{- $tickets := include "clustermgr-exporter.ticketChanges" . | fromYaml }}
+{{- range $name, $_ := $tickets.set }}{{ $_ := unset $changes.set $name }}{{ end }}
+{{- range $tickets.drop }}{{ $_ := set $changes "drop" (without $changes.drop .) }}{{ end }}
 {{- if eq $changes.profile "compact" }}
   {{- $watchdog := last (last $file.groups).rules }}
   {{- $file = .Files.Get "files/clustermgr-compact.rules.yaml" | fromYaml }}
@@ -76,6 +79,34 @@
 {{- toYaml $file }}
 {{- end }}
 
+{{/* The entries of rules.set and rules.drop that name a ticket of the compact profile. The exporter decides those. */}}
+{{- define "clustermgr-exporter.ticketChanges" -}}
+{{- $compact := .Files.Get "files/clustermgr-compact.rules.yaml" }}
+{{- $names := list "SchedulerLeaderDown" }}
+{{- range (.Files.Get "files/clustermgr.rules.yaml" | fromYaml).groups }}
+  {{- range .rules }}
+    {{- if and .alert (eq .labels.severity "ticket") (not (contains (printf "alert: %s\n" .alert) $compact)) }}
+      {{- $names = append $names (trimPrefix "Clustermgr" .alert) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- $names = without $names "AnotherDiskBroken" "MemberStillDown" "ScrapeTooSlow" }}
+{{- $changes := dict }}
+{{- if eq .Values.rules.profile "compact" }}
+  {{- range $name, $keys := .Values.rules.set }}
+    {{- if has (trimPrefix "Clustermgr" $name) $names }}
+      {{- $_ := merge $changes (dict "set" (dict $name $keys)) }}
+    {{- end }}
+  {{- end }}
+  {{- range .Values.rules.drop }}
+    {{- if has (trimPrefix "Clustermgr" .) $names }}
+      {{- $_ := set $changes "drop" (append ($changes.drop | default list) .) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- toYaml $changes }}
+{{- end }}
+
 {{/* Makes the matchers that select pages by severity, in a query or a route, follow rules.severity.page. */}}
 {{- define "clustermgr-exporter.renamePages" -}}
 {{- $page := (first .).Values.rules.severity.page | default "page" }}
@@ -121,12 +152,11 @@
   {{- $kind := empty $threshold.whole | ternary "number" "whole number" }}
   {{- fail (printf "%s must be a %s from %s to %s" $path $kind (toJson $threshold.min) (toJson $threshold.max)) }}
 {{- end }}
-{{- $after := $threshold.after | default "" | regexQuoteMeta | default "$" }}
-{{- $pattern := printf "(?m)(%s)[0-9.]+(%s)" (regexQuoteMeta $threshold.before) $after }}
+{{- $pattern := printf `[0-9.]+( # threshold: %s\b)` (splitList "." $path | last) }}
 {{- if ne (len (regexFindAll $pattern $rule.expr -1)) 1 }}
   {{- fail (printf "%s: only the compact rules have this threshold; set rules.profile to compact" $path) }}
 {{- end }}
-{{- $_ := set $rule "expr" (regexReplaceAll $pattern $rule.expr (printf "${1}%s${2}" (toJson $number))) }}
+{{- $_ := set $rule "expr" (regexReplaceAll $pattern $rule.expr (printf "%s${1}" (toJson $number))) }}
 {{- end }}
 
 {{- define "clustermgr-exporter.milliseconds" -}}

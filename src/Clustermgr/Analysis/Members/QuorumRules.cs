@@ -76,8 +76,10 @@ public static class QuorumRules
         {
             return false;
         }
-        // A leader keeps serving reads for a while after it loses the majority; a follower does not.
-        var proof = raft.State == RaftState.Leader ? StaysActiveFor : TimeSpan.FromSeconds(1);
+        // A leader keeps serving reads for a while after it loses the majority. A follower does not, but its new leader
+        // may serve them seconds before it answers /stat.
+        var isPausing = snapshot.Members.Any(member => member.Outcome == Outcome.Timeout);
+        var proof = raft.State == RaftState.Leader ? StaysActiveFor : TimeSpan.FromSeconds(isPausing ? 15 : 1);
         return snapshot.Members.All(member =>
                 member.Name == own
                 || (

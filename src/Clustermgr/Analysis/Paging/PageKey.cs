@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Clustermgr.Configuration;
 
 namespace Clustermgr.Analysis.Paging;
@@ -18,7 +19,8 @@ public sealed record PageKey(PageKind Kind, string Subject = "", string Host = "
 
     private bool IsAboutClients => Kind is PageKind.SomeClientsFail or PageKind.AllClientsFail;
 
-    internal bool IsAboutImpact => IsAboutClients && Subject is Measured or Inferred;
+    [JsonIgnore]
+    public bool IsAboutImpact => IsAboutClients && Subject is Measured or Inferred;
 
     internal bool IsAboutRequests => IsAboutClients && Subject.StartsWith(Measured, StringComparison.Ordinal);
 

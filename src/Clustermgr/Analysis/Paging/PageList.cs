@@ -26,5 +26,5 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
 
     internal bool IsImpactOpen => Open.Any(page => page.Key.IsAboutImpact);
 
-    internal bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
+    public bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
 }

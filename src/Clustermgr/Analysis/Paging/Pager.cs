@@ -35,8 +35,12 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         // The causes come first, so that they can still postpone the page about the impact.
         foreach (var fault in faults.Where(same => !before.IsOpen(same.Key)).OrderBy(same => same.Key.IsAboutImpact))
         {
-            var isPostponed = pages.Exists(Postpones);
-            if (fault.FirstOrDefault(one => one.MayOpen && GetAge(one) >= GetDelay(one, isPostponed)) is { } due)
+            var isPostponed = fault.Key.IsAboutImpact && pages.Exists(Postpones);
+            var skipsDelay = analysis.Memory.PagesAtOnce && !isPostponed;
+            if (
+                fault.FirstOrDefault(one => skipsDelay || (one.MayOpen && GetAge(one) >= GetDelay(one, isPostponed))) is
+                { } due
+            )
             {
                 pages.Add(Advance(Open(fault.Key), [due, .. fault]));
             }

@@ -1,5 +1,6 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Commands.Serve;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Logging;
 
 namespace ClustermgrExporter.Commands.Demo;
@@ -10,14 +11,16 @@ internal static class DemoCommand
     {
         var serve = new ServeFlags(isDemo: true);
         var simulation = new SimulationFlags(severalClusters: true);
+        var profile = SourceFlags.CreateProfile();
         return new CliCommand(
             "demo",
             "Run the exporter on simulated clusters that you can break.",
-            [.. serve.All, .. simulation.All],
+            [.. serve.All, .. simulation.All, profile],
             (values, session) =>
             {
                 var options = serve.Read(values);
                 var scenarios = simulation.Read(values);
+                var isCompact = values.Read<bool?>(profile, RulesReader.ParseIsCompact) ?? false;
                 var warnings = values.Errors.Count > 0 ? [] : FlagValues.Take(values.Warnings);
                 return async ct =>
                 {
@@ -41,6 +44,7 @@ internal static class DemoCommand
                     var config = new ExporterConfig
                     {
                         Clusters = simulated.Clusters,
+                        RuleSettings = new(isCompact, []),
                         VolumeScanInterval = TimeSpan.FromMinutes(1), // scanning 100 simulated volumes is cheap
                     };
                     ServeCommand.LogStarting(log, "demo", config, warnings);

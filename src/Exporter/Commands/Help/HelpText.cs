@@ -24,10 +24,11 @@ internal static class HelpText
 
     private static readonly (string Title, string[] Commands)[] CommandGroups =
     [
-        ("Run", ["serve", "healthcheck", "alerting"]),
-        ("Inspect", ["demo", "simulate", "status", "history", "runbook", "rehearse"]),
+        ("Set up", ["init", "doctor", "test-page", "rules", "dashboards"]),
+        ("Run", ["serve", "demo", "healthcheck"]),
+        ("Inspect", ["status", "history", "runbook"]),
         ("Show and change a cluster", ["disk", "task", "member", "leader"]),
-        ("Set up", ["init", "doctor", "test-page", "rules", "dashboards", "completion", "man", "version"]),
+        ("Other commands", ["simulate", "rehearse", "alerting", "completion", "man", "version"]),
     ];
 
     public static void Install(RootCommand root)

@@ -14,7 +14,6 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
     public static readonly TimeSpan Interval = RuleMonitor.Interval;
 
     private readonly SampleTimes _times = new();
-    private readonly AlertTemplateGlobals _site = SiteGlobals.Create(site.Alerting, page);
     private ClusterRuleEvaluator? _evaluator;
 
     /// <param name="age">Monotonic time since the start of the rehearsal.</param>
@@ -25,7 +24,10 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
         DateTimeOffset now
     )
     {
-        _evaluator ??= new(DirectRules.SelectClusterRules(site.Rules), _times, null) { Site = _site };
+        _evaluator ??= new(DirectRules.SelectClusterRules(site.Rules), _times, null)
+        {
+            Site = SiteGlobals.Create(site.Alerting, page),
+        };
         var sample = _times.Add(age.TotalSeconds, _evaluator.Rules.MaxLookbackSeconds);
         _evaluator.Evaluate(analysis, sample, now);
         if (sample % 30 == 0)
@@ -35,7 +37,14 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
         var at = _evaluator.CreateInstant(sample, now);
         var alerts =
             from alert in _evaluator.Active
-            let message = AlertDispatcher.CreateMessage(alert, _site, at, now, AlertDispatcher.Expiry, site.Alerting)
+            let message = AlertDispatcher.CreateMessage(
+                alert,
+                _evaluator,
+                at,
+                now,
+                AlertDispatcher.Expiry,
+                site.Alerting
+            )
             where message is not null
             select (alert.Rule, Message: MarkAsRehearsal(message));
         return [.. alerts.DistinctBy(alert => alert.Message.Key)];

@@ -12,14 +12,16 @@ internal static class RulesCommand
 {
     private const StringSplitOptions Parts = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
-    private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(30);
-
     public static Command Create()
     {
         var flags = new ShippedFlags(
             ["prometheus", "operator"],
             "A rules file for Prometheus, or a PrometheusRule for its operator (default: prometheus). "
                 + "Example: --format=operator"
+        );
+        var file = Flag.Text(
+            "--config.file=FILE",
+            "Take profile, set and drop from the block rules of this file. Example: --config.file=exporter.yaml"
         );
         var profile = Flag.Word(
             "--profile=NAME",
@@ -59,10 +61,9 @@ internal static class RulesCommand
             """
             Print the alerting rules, adapted to your site.
 
-            Without flags they are the shipped file, unchanged. Set rules_file in the configuration, or --rules.file, to the
-            file that Prometheus loads: then the exporter shows and sends the same alerts.
+            With --config.file, Prometheus gets the same alerts that the exporter shows and sends.
 
-            Example: clustermgr-exporter rules --drop=TaskSwitchOff --severity=page=critical --output=clustermgr.rules.yaml
+            Example: clustermgr-exporter rules --config.file=exporter.yaml --output=clustermgr.rules.yaml
 
             """
                 + "Thresholds: "
@@ -71,31 +72,38 @@ internal static class RulesCommand
                     RuleThresholds.All.Select(threshold => $"{threshold.Alert}.{threshold.Name} ({threshold.Bounds})")
                 )
                 + ".\n\nExit code: 0 printed or written, 1 the file cannot be written, 2 a flag is invalid.",
-            [profile, watchdog, .. flags.All, runbooks, dashboards, sets, drops, output],
+            [file, profile, watchdog, .. flags.All, runbooks, dashboards, sets, drops, output],
             (values, session) =>
             {
                 var parse = values.Parse;
                 var options = flags.Read(values);
                 var (runbookUrl, dashboardUrl) = (Url(values, runbooks), Url(values, dashboards));
-                var rules = RuleFile.Parse(DirectRules.ReadShippedText());
-                if (values.IsGiven(profile) && values.Word(profile) == "compact")
+                var settings = ReadSettings(values, file);
+                var isCompact = values.IsGiven(profile) ? values.Word(profile) == "compact" : settings.IsCompact;
+                var editor = new RuleEditor(
+                    isCompact,
+                    (_, text) => values.Errors.Add(text),
+                    (_, text) => values.Warnings.Add(text)
+                )
                 {
-                    rules = RuleFile.Parse(
-                        CompactRules.ReadText() + (parse.GetValue(watchdog) ? $"\n{rules.Get("Watchdog").Text}" : ""),
-                        isCompact: true
-                    );
-                }
+                    AddsWatchdog = parse.GetValue(watchdog),
+                };
+                var rules = editor.Rules;
                 // Rename severities before applying --set, so that a severity from --set is not renamed twice.
                 rules.Change(block =>
                     block.WithSeverity(options.RenameShipped(block.Severity)).WithPageSeverity(options.Rename("page"))
                 );
-                foreach (var set in parse.GetValue(sets) ?? [])
+                foreach (var change in settings.Changes.Concat(ReadChanges(values, sets, drops)))
                 {
-                    Set(rules, set, options, values);
-                }
-                foreach (var name in string.Join(',', parse.GetValue(drops) ?? []).Split(',', Parts))
-                {
-                    Drop(rules, name, values);
+                    if (change.Line == 0 && editor.IsTicket(change.Alert))
+                    {
+                        values.Errors.Add(
+                            $"{change.Origin}: the exporter decides this ticket; change it under rules in its file"
+                        );
+                    }
+                    editor.Apply(
+                        change.Key == "severity" ? change with { Value = options.Rename(change.Value) } : change
+                    );
                 }
                 if (runbookUrl is not null)
                 {
@@ -122,7 +130,7 @@ internal static class RulesCommand
                                 + "Alertmanager. Those of alertmanager.example.yaml match page and critical."
                         );
                     }
-                    if (exit == ExitCodes.Done && !values.IsGiven(profile))
+                    if (exit == ExitCodes.Done && !isCompact && !values.IsGiven(profile))
                     {
                         session.Error.WriteLine("These are the classic rules. For a new site, use --profile=compact.");
                     }
@@ -155,118 +163,35 @@ internal static class RulesCommand
         return ExitCodes.Done;
     }
 
-    private static void Drop(RuleFile rules, string name, FlagValues values)
+    /// <summary>Only the command line names the file: an environment variable may be meant for the server.</summary>
+    private static RuleSettings ReadSettings(FlagValues values, Option<string> file)
     {
-        if (FindAlert(rules, name, "--drop", values) is not { } alert)
+        var loaded = values.Given(file) is { } path ? ConfigLoader.Load(path.Text, values.Environment) : null;
+        values.Errors.AddRange(loaded?.Errors ?? []);
+        if (loaded?.Config?.Rules is { } own)
         {
-            return;
+            values.Errors.Add($"{loaded.File} has a rules_file; load {own.Path} in Prometheus, or remove that key");
         }
-        rules.Drop(alert);
-        if (alert == "Watchdog")
-        {
-            values.Warnings.Add(
-                $"--drop {alert}: without it nobody notices that Prometheus or Alertmanager is dead, unless something "
-                    + "else watches them"
-            );
-        }
+        return loaded?.Config?.RuleSettings ?? RuleSettings.Default;
     }
 
-    private static void Set(RuleFile rules, string set, ShippedOptions options, FlagValues values)
+    private static IEnumerable<RuleChange> ReadChanges(FlagValues values, Option<string[]> sets, Option<string[]> drops)
     {
-        if (set.Split('=', 2) is not [var target, var value] || target.Split('.', 2) is not [var name, var key])
+        foreach (var set in values.Parse.GetValue(sets) ?? [])
         {
-            values.Errors.Add($"--set {Quoted.From(set)} is not an ALERT.KEY=VALUE; write NoQuorumMargin.for=15m");
-            return;
+            if (set.Split('=', 2) is [var target, var value] && target.Split('.', 2) is [var alert, var key])
+            {
+                yield return new($"--set {Quoted.From(set)}", alert, key, value);
+            }
+            else
+            {
+                values.Errors.Add($"--set {Quoted.From(set)} is not an ALERT.KEY=VALUE; write NoQuorumMargin.for=15m");
+            }
         }
-        if (FindAlert(rules, name, "--set", values) is not { } alert)
+        foreach (var alert in string.Join(',', values.Parse.GetValue(drops) ?? []).Split(',', Parts))
         {
-            return;
+            yield return new("--drop", alert);
         }
-        var origin = $"--set {Quoted.From(set)}";
-        switch (key)
-        {
-            case "for" or "keep_firing_for":
-                if (DurationText.ParseUnbounded(value) is not { } duration || duration > MaxDuration)
-                {
-                    values.Errors.Add($"{origin}: it must be a duration from 0s to 30d; write {alert}.{key}=15m");
-                    return;
-                }
-                if (key == "for" && rules.IsCompact && Enum.TryParse<PageKind>(alert, out _))
-                {
-                    values.Errors.Add(
-                        $"{origin}: the exporter decides when this pages; set paging.delays in its configuration"
-                    );
-                    return;
-                }
-
-                if ((alert, key) == ("CommitWentBack", "for") && duration >= TimeSpan.FromHours(1))
-                {
-                    values.Warnings.Add(
-                        $"{origin}: the alert compares with the last hour, and will never fire; choose less than 1h"
-                    );
-                }
-
-                if (key == "for" && rules.Get(alert).For is { } shipped && duration < shipped)
-                {
-                    values.Warnings.Add(
-                        $"{origin}: shipped with {DurationText.Format(shipped)}, so that nothing normal fires it; "
-                            + "a change of the leader takes 36 s, a restart of a member minutes"
-                    );
-                }
-                rules.Change(alert, block => block.WithDuration(key, DurationText.Format(duration)));
-                return;
-            case "severity" when ShippedFlags.IsSeverity(value):
-                // --severity=OLD=NEW also applies to a severity that is given with --set.
-                rules.Change(alert, block => block.WithSeverity(options.Rename(value)));
-                return;
-            case "severity":
-                values.Errors.Add($"{origin}: that is not a severity; write {alert}.severity=ticket");
-                return;
-        }
-        if ($"{alert}.{key}" == RuleThresholds.Retired)
-        {
-            values.Warnings.Add(
-                $"--set {RuleThresholds.Retired} has no effect any more: the alert compares the usable chunks with those "
-                    + "that repairs need"
-            );
-            return;
-        }
-        // Earlier releases took this threshold in hours; keep accepting that key.
-        if (key == "hours" && double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var hours))
-        {
-            (key, value) = ("seconds", (hours * 3600).ToString(CultureInfo.InvariantCulture));
-        }
-        var thresholds = RuleThresholds.All.Where(threshold => threshold.Alert == alert).ToList();
-        if (thresholds.Find(candidate => candidate.Name == key) is not { } threshold)
-        {
-            string[] known = ["for", "keep_firing_for", "severity", .. thresholds.Select(candidate => candidate.Name)];
-            values.Errors.Add($"{origin}: {alert} has no {Quoted.From(key)}{WordSuggestion.Hint(key, known)}");
-            return;
-        }
-        if (threshold.Parse(value, out var error) is not { } number)
-        {
-            values.Errors.Add($"{origin}: {error}");
-            return;
-        }
-        if (rules.Get(alert).WithThreshold(threshold, number) is not { } changed)
-        {
-            values.Errors.Add($"{origin}: only the compact rules have this threshold; add --profile=compact");
-            return;
-        }
-        rules.Change(alert, _ => changed);
-    }
-
-    private static string? FindAlert(RuleFile rules, string name, string flag, FlagValues values)
-    {
-        if (rules.Find(name) is { } alert)
-        {
-            return alert;
-        }
-        values.Errors.Add(
-            $"{flag}: there is no alert {Quoted.From(name)}"
-                + WordSuggestion.Hint(name, rules.Alerts, "clustermgr-exporter rules prints them all")
-        );
-        return null;
     }
 
     private static string? Url(FlagValues values, Option<string> option)

@@ -68,7 +68,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
         var severities = ImmutableDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var pair in text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
-            if (pair.Split('=') is not [var old, var @new] || !Severity().IsMatch(@new))
+            if (pair.Split('=') is not [var old, var @new] || !RuleEditor.IsSeverity(@new))
             {
                 errors.Add($"--severity {Quoted.From(pair)} is not an OLD=NEW; write page=critical");
             }
@@ -105,14 +105,8 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
         return [.. read];
     }
 
-    public static bool IsSeverity(string text) => Severity().IsMatch(text);
-
     [GeneratedRegex("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$")]
     private static partial Regex Name();
-
-    // Excludes words that YAML would parse as null or as a boolean.
-    [GeneratedRegex("^(?!(?i:null|true|false|yes|no|on|off|y|n)$)[A-Za-z][A-Za-z0-9_.-]{0,62}$")]
-    private static partial Regex Severity();
 
     [GeneratedRegex("^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$")]
     private static partial Regex LabelKey();

@@ -1,6 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Classic;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -10,8 +11,16 @@ internal static class AlertmanagerChecks
         "slack",
         "a receiver has Alertmanager's default text, which shows neither the cause nor the advice",
         "in its slack_configs, set "
-            + """title: '{{ .Status | toUpper }}: {{ (index .Alerts 0).Annotations.summary }}' and """
-            + """text: '{{ range .Alerts }}{{ .Annotations.description }} {{ .Annotations.runbook_url }} {{ end }}'"""
+            + """title: '{{ .Alerts.Firing | len }} firing: {{ .CommonLabels.alertname }} """
+            + """{{ .CommonLabels.cluster }}' and """
+            + """text: '{{ range .Alerts.Firing }}"""
+            + """{{ println .Annotations.description .Annotations.runbook_url }}{{ end }}'"""
+    );
+
+    private static readonly Check ClassicWithoutRoutes = Check.Warn(
+        "profile",
+        "the exporter sends the classic alerts, and this Alertmanager lacks their routes and inhibitions",
+        "set rules: { profile: compact } in the exporter's configuration; its pages have severity=\"critical\""
     );
 
     public static async Task<List<Check>> RunAsync(
@@ -19,6 +28,7 @@ internal static class AlertmanagerChecks
         string name,
         ExporterConfig config,
         AlertSetup alerts,
+        bool getsClassicAlerts,
         CancellationToken ct
     )
     {
@@ -31,6 +41,7 @@ internal static class AlertmanagerChecks
                 Check?[] found =
                 [
                     CheckConfiguration(name, status.Yaml),
+                    getsClassicAlerts && !ClassicPages.AreRoutedBy(status.Yaml) ? ClassicWithoutRoutes : null,
                     status.CheckReceivers(pages),
                     status.CheckGrouping(pages),
                     status.Yaml.Contains("slack.default.text", StringComparison.Ordinal) ? DefaultSlackText : null,

@@ -93,11 +93,12 @@ internal static class DoctorCommand
         alerts ??= AlertSetup.FromConfig(config, loaded.Alerting);
         checks.Add(status is null ? [] : [CheckLinks(status, alerts)]);
 
+        var sendsClassic = loaded.Alerting is not null && !DirectRules.Load(config, out _).IsCompact;
         foreach (var (name, client) in site.ConnectAlertmanagers(alerts.Alertmanagers, session.Time))
         {
             using (client)
             {
-                checks.Add(await AlertmanagerChecks.RunAsync(client, name, config, alerts, ct));
+                checks.Add(await AlertmanagerChecks.RunAsync(client, name, config, alerts, sendsClassic, ct));
             }
         }
         if (!checks.All.Exists(check => check.Link == "alertmanager"))

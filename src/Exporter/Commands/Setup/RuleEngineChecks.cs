@@ -122,8 +122,8 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
             : DirectRules.Load(config, out _).IsCompact == IsClassic
                 ? Check.Warn(
                     Link,
-                    $"{profile}, but the status page and rehearse use other alert names and severities",
-                    "set rules_file to the file that Prometheus loads"
+                    $"{profile}, but the status page and status use other alert names and severities",
+                    $"set rules: {{ profile: {profile} }} in the exporter's configuration, in place of any rules_file"
                 )
             : Check.Ok(Link, $"{profile}, version {found}");
     }

@@ -61,13 +61,7 @@ internal sealed record SetupFiles(
             ]
             :
             [
-                (
-                    "exporter.yaml",
-                    Join([
-                        .. RenderCluster(),
-                        $"rules_file: {DirectRules.ShippedFile} # the same rules as in Prometheus",
-                    ])
-                ),
+                ("exporter.yaml", Join([.. RenderCluster(), "rules: { profile: compact }"])),
                 ("scrape-job.yaml", ScrapeJob),
                 (DirectRules.ShippedFile, CompactRules.ReadText()),
                 .. DashboardsCommand

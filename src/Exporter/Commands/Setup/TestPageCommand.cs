@@ -6,7 +6,8 @@ namespace ClustermgrExporter.Commands.Setup;
 internal static class TestPageCommand
 {
     private const string Help = """
-        Make the running exporter raise a test page, and follow it to the receiver.
+        Send a test page, and follow it from the exporter to the receiver.
+
         It wakes whoever is on call, and resolves by itself after 5 minutes. Run it on the exporter's host, as a user who
         may write to its --storage.path. With --web.enable-lifecycle, it also works from elsewhere.
         Exit code: 0 no hop failed, 1 a hop failed, 2 the command line or the file is invalid.

@@ -61,7 +61,7 @@ internal readonly record struct ExitRule(
             };
         }
         // With --without-*, only pages count: a ticket is no reason to block the removal.
-        var worst = report.GetWorst(onlyNow: OnlyNow && report.Impact is null);
+        var worst = report.Counts.GetWorst(onlyFiring: OnlyNow && report.Impact is null);
         return worst >= (report.Impact is null ? FailOn : Severity.Page)
             ? worst == Severity.Page
                 ? ClusterState.Page

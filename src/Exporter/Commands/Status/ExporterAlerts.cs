@@ -43,19 +43,15 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
 
     public ImmutableArray<string> PageSeverities { get; init; } = [];
 
-    /// <summary>Returns the severities of a cluster's firing and, unless onlyNow is set, pending alerts. A ticket about
-    /// the exporter itself yields null, because it does not concern the cluster.</summary>
-    public IEnumerable<Severity?> GetSeverities(string cluster, bool onlyNow) =>
-        List.Of(cluster)
-            .Where(alert => alert.FiresAt is null || !onlyNow)
-            .Select(alert =>
-                IsPage(alert) ? Severity.Page
-                : alert.Labels.Any(label => label.Name == "cluster" && label.Value == cluster) ? Severity.Ticket
-                : (Severity?)null
-            );
+    /// <summary>A ticket about the exporter itself does not count for a cluster.</summary>
+    public AlertCounts Count(string cluster) =>
+        AlertCounts.Of(
+            from alert in List.Of(cluster)
+            where IsPage(alert) || alert.Labels.Contains(new("cluster", cluster))
+            select (IsPage(alert), alert.FiresAt is null)
+        );
 
-    public bool? IsPageFiring(string cluster) =>
-        List.At is null ? null : List.Of(cluster).Any(alert => alert.FiresAt is null && IsPage(alert));
+    public bool? IsPageFiring(string cluster) => List.At is null ? null : Count(cluster).FiringPages > 0;
 
     private bool IsPage(AlertDocument alert) =>
         alert.Page ?? alert.Labels.Any(label => label.Name == "severity" && PageSeverities.Contains(label.Value));

@@ -13,9 +13,7 @@ internal interface IClusterReport
 
     VerdictKind Kind { get; }
 
-    /// <summary>Returns the highest severity of the firing and, unless onlyNow is set, pending alerts; null without
-    /// alerts.</summary>
-    Severity? GetWorst(bool onlyNow);
+    AlertCounts Counts { get; }
 
     /// <summary>Whether a running exporter reports a firing page; null if no exporter provided alerts.</summary>
     bool? IsPageFiring { get; }

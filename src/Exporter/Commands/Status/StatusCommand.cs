@@ -11,7 +11,9 @@ namespace ClustermgrExporter.Commands.Status;
 internal static class StatusCommand
 {
     private const string Help = """
-        Print what is wrong, with the names of the alerts: by a one-off check of the members, or as an exporter sees it.
+        Print what is wrong, with the names of the alerts.
+
+        It checks the members once, or shows what an exporter sees.
 
         Only an exporter knows alerts that need a history, such as a stalled repair: name it with --exporter.
         One --clustermgr.url is enough: the others are found at the hosts of the leader's list, with the same port.

@@ -134,6 +134,7 @@ internal sealed class StatusPoll(
             {
                 Paging = PageList.None,
                 IsOneOffCheck = true,
+                PagesAtOnce = _rules.IsCompact,
             }
         );
         string?[] doubts =

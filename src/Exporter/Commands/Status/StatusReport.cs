@@ -28,13 +28,11 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
 
     public VerdictKind Kind => Verdict.Kind;
 
-    public Severity? GetWorst(bool onlyNow) =>
+    /// <summary>A suspect disk counts as a ticket, although it has no alert.</summary>
+    public AlertCounts Counts =>
         Status
-            .Alerts.Where(alert => !onlyNow || alert.FiresAt is null)
-            .Select(alert => (Severity?)alert.Severity)
-            .Concat(Alerts?.GetSeverities(Cluster, onlyNow) ?? [])
-            .Append(Analysis.Diagnosis.Holds(ConditionKind.DiskSuspect) ? Severity.Ticket : null)
-            .Max();
+            .Counts.Max(Alerts?.Count(Cluster) ?? default)
+            .Max(new() { FiringTickets = Analysis.Diagnosis.Holds(ConditionKind.DiskSuspect) ? 1 : 0 });
 
     public bool? IsPageFiring => Alerts?.IsPageFiring(Cluster);
 
@@ -42,11 +40,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
 
     public string? Gap => Alerts?.Gap;
 
-    public int Urgency =>
-        Math.Max(
-            Status.Urgency,
-            IsPageFiring is true ? ClusterStatus.GetUrgency(Clustermgr.Analysis.Incidents.Impact.ClientsSoon) : 0
-        );
+    public int Urgency => Counts.GetUrgency(Kind, Status.Incidents.FirstOrDefault()?.Impact);
 
     /// <summary>The overall verdict from this check and the exporter's alerts. With --without-*, its text starts with
     /// the impact of the removal.</summary>
@@ -58,8 +52,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             var now =
                 polled.Kind != VerdictKind.Healthy ? polled
                 : IsPageFiring is true ? new(VerdictKind.Findings, "not healthy, the exporter has a page")
-                : GetWorst(onlyNow: false) is not null
-                    ? new(VerdictKind.Findings, "nothing wrong now, but the exporter has alerts")
+                : Counts != default ? new(VerdictKind.Findings, "nothing wrong now, but the exporter has alerts")
                 : Alerts is { IsRefused: true } ? new(VerdictKind.Unknown, $"cannot tell, {Gap}")
                 : Gap is { } gap ? polled with { Words = Message.Verbatim($"nothing wrong in a one-off check; {gap}") }
                 : polled;
@@ -80,10 +73,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
                 Verdict.Text,
                 Kind == VerdictKind.Healthy && Gap is not null
                     ? TextStyle.Ticket
-                    : StatusDocument.GetStyle(
-                        Kind,
-                        GetWorst(onlyNow: false) == Severity.Page || Impact is { IsHarmful: true }
-                    )
+                    : StatusDocument.GetStyle(Kind, Counts.Pages > 0 || Impact is { IsHarmful: true })
             ),
             Alerts?.List,
             Notes,

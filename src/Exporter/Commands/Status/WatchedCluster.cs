@@ -16,16 +16,21 @@ internal sealed class WatchedCluster(ApiClusterResponse page, ReportDocument doc
     public VerdictKind Kind =>
         IsPageFiring is true ? VerdictKind.Findings : Enum.Parse<VerdictKind>(page.Facts.Verdict, ignoreCase: true);
 
-    public Severity? GetWorst(bool onlyNow) => alerts.GetSeverities(Cluster, onlyNow).Max();
+    /// <summary>Only the cluster's own list has the pages that wait for their delay in the analysis.</summary>
+    public AlertCounts Counts
+    {
+        get
+        {
+            var listed = alerts.Count(Cluster);
+            return listed.Max(new() { PendingPages = page.Facts.Pages - listed.FiringPages });
+        }
+    }
 
     public bool? IsPageFiring => alerts.IsPageFiring(Cluster);
 
     public bool HasHistory => true;
 
-    public int Urgency =>
-        Kind == VerdictKind.Healthy
-            ? 0
-            : ClusterStatus.GetUrgency(GetImpact()) + (10 * page.Facts.Pages) + page.Facts.Tickets;
+    public int Urgency => Counts.GetUrgency(Kind, WorstImpact);
 
     public ReportDocument CreateDocument(bool watched) => document;
 
@@ -49,19 +54,13 @@ internal sealed class WatchedCluster(ApiClusterResponse page, ReportDocument doc
         return cluster;
     }
 
-    /// <summary>Returns the impact of the worst incident, or estimates it for exporters before 1.2, which send no
-    /// incidents.</summary>
-    private Impact GetImpact() =>
-        page.Facts switch
-        {
-            { Incidents: [var worst, ..] }
-                when Enum.TryParse<Impact>(
-                    worst.Harm.Replace("_", "", StringComparison.Ordinal),
-                    ignoreCase: true,
-                    out var impact
-                ) => impact,
-            _ when Kind == VerdictKind.Unknown => Impact.ClientsSoon,
-            { Pages: > 0 } => Impact.LessRedundancy,
-            _ => Impact.None,
-        };
+    private Impact? WorstImpact =>
+        page.Facts.Incidents is [var worst, ..]
+        && Enum.TryParse<Impact>(
+            worst.Harm.Replace("_", "", StringComparison.Ordinal),
+            ignoreCase: true,
+            out var impact
+        )
+            ? impact
+            : null;
 }

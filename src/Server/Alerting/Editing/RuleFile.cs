@@ -14,8 +14,7 @@ internal sealed partial class RuleFile(ImmutableList<RuleBlock> blocks)
 
     /// <summary>Splits the text into blocks. Each rule or group header starts a block, which includes the comments
     /// directly above it.</summary>
-    public static RuleFile Parse(string text, bool isCompact = false) =>
-        new([.. BlockStart().Split(text).Select(RuleBlock.From)]) { IsCompact = isCompact };
+    public static RuleFile Parse(string text) => new([.. BlockStart().Split(text).Select(RuleBlock.From)]);
 
     // Matches before the first of the comment lines above a rule or group header, or before the header itself.
     [GeneratedRegex(@"(?m)^(?<!^(?:  )?#.*\n)(?=(?:(?:  )?#.*\n)*(?:  - alert:|  - record:|- name:))")]
@@ -24,8 +23,6 @@ internal sealed partial class RuleFile(ImmutableList<RuleBlock> blocks)
     /// <summary>Finds an alert by its name, with or without the "Clustermgr" prefix.</summary>
     public string? Find(string alert) =>
         Alerts.FirstOrDefault(known => alert == known || alert == DirectRules.Prefix + known);
-
-    public bool IsCompact { get; init; }
 
     public RuleBlock Get(string alert) => _blocks.Find(block => block.Alert == alert)!;
 
@@ -136,7 +133,7 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
     /// once.</summary>
     public RuleBlock? WithThreshold(RuleThreshold threshold, string value)
     {
-        var number = $"(?<={Regex.Escape(threshold.Before)})[0-9.]+(?={Regex.Escape(threshold.After)})";
+        var number = $"[0-9.]+(?= # threshold: {threshold.Name}\n)";
         return Regex.Count(Text, number) == 1 ? this with { Text = Regex.Replace(Text, number, value) } : null;
     }
 
@@ -163,17 +160,17 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
     [GeneratedRegex("""(?<before>^ {4}labels: \{ severity: )(?<severity>\w+)""", RegexOptions.Multiline)]
     private static partial Regex SeverityLabel();
 
-    [GeneratedRegex("""(?<before>^ {6,}runbook_url: (?:&\w+ )?').*#(?<anchor>.+)'$""", RegexOptions.Multiline)]
+    [GeneratedRegex("""(?<before>^ {6,}runbook_url: (?:&\w+ )?')[^']*#(?<anchor>[^']+)'$""", RegexOptions.Multiline)]
     private static partial Regex Runbook();
 
-    [GeneratedRegex(""": &(?<name>\w+) .*$""", RegexOptions.Multiline)]
+    [GeneratedRegex(""": &(?<name>\w+) ('([^']|'')*'|.*)$""", RegexOptions.Multiline)]
     private static partial Regex SharedValue();
 
     [GeneratedRegex(""": &(?<name>\w+)\n( {6}.*\n)+""")]
     private static partial Regex SharedMapping();
 
     [GeneratedRegex(
-        """(?<before>^ {6,}dashboard_url: &\w+ ').*?(?<path>/d/[^']*?)(\{\{ else \}\}.*)?'$""",
+        """(?<before>^ {6,}dashboard_url: &\w+ ')[^']*?(?<path>/d/[^']*?)(\{\{ else \}\}[^']*)?'$""",
         RegexOptions.Multiline
     )]
     private static partial Regex Dashboard();

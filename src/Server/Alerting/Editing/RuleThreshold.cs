@@ -2,17 +2,7 @@ namespace ClustermgrExporter.Alerting.Editing;
 
 /// <summary>A number in the expression of a built-in alert that users may change with --set=ALERT.NAME=VALUE.</summary>
 /// <param name="Alert">The alert's name without the "Clustermgr" prefix.</param>
-/// <param name="Before">The text that precedes the number in the expression, used to locate it.</param>
-internal sealed record RuleThreshold(
-    string Alert,
-    string Name,
-    string Before,
-    string After,
-    double Min,
-    double Max,
-    string Unit,
-    bool Whole = false
-)
+internal sealed record RuleThreshold(string Alert, string Name, double Min, double Max, string Unit, bool Whole = false)
 {
     public string Bounds => $"{Min} to {Max} {Unit}";
 

@@ -41,7 +41,7 @@ internal sealed class AlertDispatcher
         {
             var restarts = isSaved && sends && !DirectRules.IsWatchdog(alert.Rule);
             var expiry = restarts ? ExpiryOverRestarts : Expiry;
-            if (CreateMessage(alert, cluster.Site, at, wall, expiry, config) is not { } message)
+            if (CreateMessage(alert, cluster, at, wall, expiry, config) is not { } message)
             {
                 continue;
             }
@@ -59,20 +59,20 @@ internal sealed class AlertDispatcher
     /// <summary>Returns null if the alert is not firing, or if a relabeling rule drops it.</summary>
     public static AlertMessage? CreateMessage(
         ActiveAlert alert,
-        AlertTemplateGlobals site,
+        ClusterRuleEvaluator cluster,
         Instant at,
         DateTimeOffset wall,
         TimeSpan expiry,
         AlertingConfig config
     )
     {
-        if (alert.State != AlertState.Firing || GetLabels(alert.Labels.Pairs, config) is not { } labels)
+        if (alert.State != AlertState.Firing || GetLabels(cluster.GetSentLabels(alert), config) is not { } labels)
         {
             return null;
         }
         alert.StartsAt ??= wall - TimeSpan.FromSeconds(at.MonotonicSeconds - alert.FiredAt!.Value);
         var ends = wall + expiry;
-        var name = alert.Labels["cluster"];
+        var (name, site) = (alert.Labels["cluster"], cluster.Site);
         return new(
             [.. labels],
             alert.GetTexts(at, site).Annotations,

@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
-using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Documents;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
@@ -62,35 +61,6 @@ internal static class ConditionFamilies
                 }
             }
         ),
-        new(
-            new Family(
-                "clustermgr_condition_command_info",
-                "cluster condition idc text",
-                "The command to run next for a condition, without the cluster flag.",
-                "Absent where there is none.",
-                MetricType.Gauge
-            ),
-            (lines, scraped) =>
-            {
-                var analysis = scraped.Whole;
-                foreach (
-                    var condition in analysis.Diagnosis.Holding.DistinctBy(condition =>
-                        (condition.Kind.Name, condition.Subject.Idc)
-                    )
-                )
-                {
-                    var subcommands = analysis
-                        .FindIncident(condition)
-                        ?.Remediation.Select(step =>
-                            CommandText.GetArguments(step, analysis.Services, condition.Subject.Idc)
-                        );
-                    if (subcommands?.OfType<string>().FirstOrDefault() is { } subcommand)
-                    {
-                        lines.Add(true, condition.Kind.Name, condition.Subject.Idc, subcommand);
-                    }
-                }
-            }
-        ),
         Lines(
             "clustermgr_command_info",
             "program flags",
@@ -130,23 +100,6 @@ internal static class ConditionFamilies
                     LabelNames.ToLabel(incident.Impact),
                     incident.Title
                 )
-        ),
-        Each(
-            "clustermgr_named_leader_info",
-            "member leader_node raft_term raft_role",
-            "The leader that the member names, by node id.",
-            "raft_role is leader if the member leads itself, else follower. The rules tell from it, across sidecars, "
-                + "whether the members agree. Absent where all members are polled.",
-            analysis =>
-                analysis.Snapshot.Members.Where(member =>
-                    analysis.Snapshot.Settings.Sidecar && member is { Up: true, Reading.Raft.Leader: not 0 }
-                ),
-            (lines, member) =>
-            {
-                var raft = member.Reading!.Raft;
-                var role = raft.State == RaftState.Leader ? "leader" : "follower";
-                lines.Add(true, member.Name, $"{raft.Leader}", $"{raft.Term}", role);
-            }
         ),
     ];
 

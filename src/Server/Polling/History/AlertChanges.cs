@@ -68,6 +68,7 @@ internal static class AlertChanges
 
     private static Dictionary<(string Name, string Key), Alert> GetLogged(AlertList? alerts) =>
         (alerts?.Alerts ?? [])
-            .Where(alert => alert.FiresAt is null || !LoggedWhenFiring.Contains(alert.Name))
+            .Where(alert => !(alerts!.IsCompactProfile && alert.PageKey is not null)) // logged as a page
+            .Where(alert => alert.IsFiring || !LoggedWhenFiring.Contains(alert.Name))
             .ToDictionary(alert => (alert.Name, alert.Key));
 }

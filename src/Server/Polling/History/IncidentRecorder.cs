@@ -120,10 +120,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             }
             foreach (var alert in alerts.Where(alert => alert.FiredAt is not null))
             {
-                (Find(analysis.FindIncident(alert.FindCondition(analysis))?.Cause) ?? current).AddAlert(
-                    alert.Name,
-                    alert.FiredAt!.Value
-                );
+                (Find(alert.Link(analysis).Incident?.Cause) ?? current).AddAlert(alert.Name, alert.FiredAt!.Value);
             }
             _open.ForEach(open => open.AddEvents(history));
             ChangedAt = _open.Max(open => open.ChangedAt);

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Web.Api;
@@ -14,11 +15,11 @@ internal sealed record AlertDocument(
 {
     public static AlertDocument Create(Alert alert) =>
         new(
-            alert.Name,
+            alert.SentLabels.GetValueOrDefault("alertname") == CompactRules.TicketAlert ? nameof(Ticket) : alert.Name,
             alert.FiresAt is null ? "firing" : "pending",
-            [.. alert.Labels.Select(label => new LabelDocument(label.Key, label.Value))],
+            [.. alert.SentLabels.Select(label => new LabelDocument(label.Key, label.Value))],
             JsonText.FormatTime(alert.Since!.Value),
             JsonText.FormatTime(alert.FiresAt),
-            alert.Severity == Severity.Page
+            alert.IsPage
         );
 }

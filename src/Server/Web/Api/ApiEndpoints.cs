@@ -98,7 +98,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
         var verdict = status.Verdict;
         return StatusDocument.Create(
             status,
-            new(verdict.Text, StatusDocument.GetStyle(verdict.Kind, status.Pages > 0)),
+            new(verdict.Text, StatusDocument.GetStyle(verdict.Kind, status.Counts.Pages > 0)),
             alerts,
             [],
             null,

@@ -16,7 +16,7 @@ internal static class AlertItems
     public static Message GetSeverity(Alert alert) =>
         alert.SeverityLabel.Length > 0 && alert.SeverityLabel != LabelNames.ToLabel(alert.Severity)
             ? Message.Verbatim(alert.SeverityLabel)
-        : alert.Severity == Severity.Page ? UiMessages.Page
+        : alert.IsPage ? UiMessages.Page
         : UiMessages.Ticket;
 
     public static Markup RenderSince(Alert alert, Markup time) =>
@@ -37,7 +37,7 @@ internal static class AlertItems
     /// <summary>Renders when a pending alert will fire, as in "will page in 9 min".</summary>
     public static Markup RenderPending(Alert alert, DateTimeOffset at, DateTimeOffset now)
     {
-        var isPage = alert.Severity == Severity.Page;
+        var isPage = alert.IsPage;
         var left = at - now;
         var time =
             left < TimeSpan.FromHours(2)

@@ -38,6 +38,6 @@ internal static class DetailView
     /// <summary>Returns a value that status.js compares to announce status changes; "" before the first poll.</summary>
     public static string GetVerdict(ClusterStatus status) =>
         status.Snapshot.PolledOnce
-            ? $"{VerdictText.GetLevel(status)} {status.Pages} {status.Alerts.Length - status.Pages}"
+            ? $"{VerdictText.GetLevel(status)} {status.Counts.Pages} {status.Counts.Tickets}"
             : "";
 }

@@ -26,7 +26,7 @@ internal static class IncidentView
     /// <summary>Renders the incident's open page, or when it will page. Delivery is not known here.</summary>
     public static Markup? DescribePage(ClusterStatus status, Incident incident, ImmutableArray<Alert> explained)
     {
-        var pages = explained.Where(alert => alert.Severity == Severity.Page).ToList();
+        var pages = explained.Where(alert => alert.IsPage).ToList();
         return status.Analysis.Paging.Open.FirstOrDefault(open => open.Cause == incident.Cause)
                 is { Key.Kind: var name, Since: var since }
                 ? Markup.Join([" ", UiMessages.Paged($"{name}", TimeText.At(status.Snapshot.ToWallClock(since)))])

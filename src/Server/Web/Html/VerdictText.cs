@@ -4,11 +4,10 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class VerdictText
 {
-    /// <summary>A cluster is critical while it pages, or its clients are at risk.</summary>
     public static StatusLevel GetLevel(ClusterStatus status) =>
         status.IsOver ? StatusLevel.Good
-        : status.IsPaging && status.Incidents is not [{ IsOver: true }] ? StatusLevel.Page
-        : status.Incidents is [var worst, ..] ? (worst.IsUrgent ? StatusLevel.Page : StatusLevel.Ticket)
+        : status.IsCritical ? StatusLevel.Page
+        : !status.Incidents.IsEmpty ? StatusLevel.Ticket
         : status.Verdict.Kind switch
         {
             VerdictKind.Healthy => StatusLevel.Good,

@@ -22,7 +22,9 @@ internal static class AlertGrid
         };
 
     public static bool Is(this AlertDocument listed, Alert alert) =>
-        alert.Labels.All(label => listed.Labels.Any(other => (other.Name, other.Value) == (label.Key, label.Value)));
+        alert.SentLabels.All(label =>
+            listed.Labels.Any(other => (other.Name, other.Value) == (label.Key, label.Value))
+        );
 
     private static bool IsAboutSubject(LabelDocument label) =>
         label.Name is not ("alertname" or "cluster" or "cubefs_cluster" or "condition" or "severity");

@@ -14,7 +14,7 @@ public sealed class RulesCommandTests
     [Fact]
     public void ASiteCanRaiseTheNumberOfClustersThatKeepTheirOwnExporterAbsent() =>
         Assert.Contains(
-            "unwatched:count > 500\n",
+            "unwatched:count > 500 #",
             Print("--profile=compact", "--set=ExporterAbsent.clusters=500"),
             StringComparison.Ordinal
         );

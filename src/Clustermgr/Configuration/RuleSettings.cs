@@ -1,0 +1,19 @@
+namespace Clustermgr.Configuration;
+
+/// <summary>The block rules of the configuration: which built-in rules apply, with which changes.</summary>
+public sealed record RuleSettings(bool IsCompact, ImmutableArray<RuleChange> Changes)
+{
+    public static readonly RuleSettings Default = new(IsCompact: false, []);
+
+    public bool Equals(RuleSettings? other) => IsCompact == other?.IsCompact && Changes.SequenceEqual(other.Changes);
+
+    public override int GetHashCode() => HashCode.Combine(IsCompact, Changes.Length);
+}
+
+/// <param name="Origin">The key or the flag that asks for the change, for messages.</param>
+/// <param name="Key">Null to drop the alert.</param>
+public sealed record RuleChange(string Origin, string Alert, string? Key = null, string Value = "")
+{
+    /// <summary>The line in the configuration file; 0 for a flag.</summary>
+    public int Line { get; init; }
+}

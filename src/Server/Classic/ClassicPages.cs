@@ -1,0 +1,34 @@
+using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Polling;
+using ClustermgrExporter.RuleEngine;
+
+namespace ClustermgrExporter.Classic;
+
+/// <summary>What the program knows of the frozen classic pages, which have one alert for each symptom.</summary>
+internal static class ClassicPages
+{
+    /// <summary>The recorded series from which the compact rules take over open pages.</summary>
+    public const string Vote = "cluster_page:clustermgr_page:min";
+
+    /// <summary>Whether the rule shows that its file has the classic pages.</summary>
+    public static bool IsOwnAlert(Rule rule) => rule.ShortName == "QuorumLost";
+
+    /// <summary>Whether the rule records a condition that no ticket reads.</summary>
+    public static bool IsOwnRecord(Rule rule) =>
+        rule.Labels.Any(label =>
+            label
+                is {
+                    Key: "condition",
+                    Value: not ("quorum_lost" or "peer_away" or "member_unwatched" or "voter_mismatch")
+                }
+        );
+
+    public static bool AreRoutedBy(string alertmanagerYaml) =>
+        alertmanagerYaml.Contains("Outage", StringComparison.Ordinal);
+
+    /// <summary>An exporter without a profile cannot know the rules of Prometheus. So its own pages stand in for the
+    /// classic ones.</summary>
+    public static bool IsPaging(ClusterStatus status) =>
+        !status.Analysis.Paging.Open.IsEmpty
+        || status.Alerts.Any(alert => alert.IsFiring && alert.Traits.PagesWithoutPager);
+}
