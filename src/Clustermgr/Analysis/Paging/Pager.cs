@@ -107,9 +107,10 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         };
     }
 
-    /// <summary>A faulty proxy or access service does not explain requests that fail through another one.</summary>
+    /// <summary>A faulty proxy or access service does not explain requests that fail through another one. A page
+    /// still counts in the round in which it resolves, so that the next cause can take over.</summary>
     private bool Postpones(Page page) =>
-        page is { Scope: not null, Key.IsAboutImpact: false, State: not PageState.Resolved }
+        page is { Scope: not null, Key.IsAboutImpact: false }
         && _now - page.Since < Postponement
         && !(page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && analysis.Clients.FailsElsewhere);
 
