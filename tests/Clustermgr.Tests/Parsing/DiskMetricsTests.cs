@@ -12,6 +12,24 @@ public sealed class DiskMetricsTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
+    [Fact]
+    public async Task BadShardsCountOnceUnderTheNamesThatCubeFsUsesAfterJune2026()
+    {
+        var disks = await ParseAsync(
+            """
+            blobstore_blobnode_data_inspect_bad{cluster_id="1",disk_id="7"} 90
+            blobstore_blobnode_data_inspect_bad_shard_by_chunk{cluster_id="1",disk_id="7",vuid="12884901889"} 4
+            blobstore_blobnode_data_inspect_bad_shard_by_chunk{cluster_id="1",disk_id="7",vuid="21474836481"} 5
+            blobstore_blobnode_data_inspect_bad_shard_by_chunk{cluster_id="1",disk_id="7",vuid="25769803777"} 0
+            blobstore_blobnode_data_inspect_bad_shard_by_disk{cluster_id="1",disk_id="7"} 9
+
+            """
+        );
+
+        Assert.Equal(9, disks[7].BadShards);
+        Assert.Equal([3u, 5u], disks[7].DamagedVolumes.Order());
+    }
+
     [Theory]
     [InlineData("hung", "13 Ok, 14 Hung")]
     [InlineData("busy", "3 Ok, 4 Ok")]

@@ -63,7 +63,12 @@ public static class DiskMetricsParser
     private static void ParseLine(ReadOnlySpan<byte> line, ulong? clusterId, Dictionary<ulong, DiskCounters> disks)
     {
         var isCount = line.StartsWith("blobstore_blobnode_iopool_count{"u8);
-        var isInspection = line.StartsWith("blobstore_blobnode_data_inspect{"u8);
+        // After June 2026, CubeFS reports each bad shard in two gauges: for its disk, and for its unit.
+        var isOfUnit = line.StartsWith("blobstore_blobnode_data_inspect_bad_shard_by_chunk{"u8);
+        var isInspection =
+            isOfUnit
+            || line.StartsWith("blobstore_blobnode_data_inspect_bad_shard_by_disk{"u8)
+            || line.StartsWith("blobstore_blobnode_data_inspect{"u8);
         if (
             !(isCount || isInspection || line.StartsWith("blobstore_blobnode_iopool_sum{"u8))
             || !ulong.TryParse(FindLabel(line, "disk_id=\""u8), out var id)
@@ -79,7 +84,7 @@ public static class DiskMetricsParser
         var disk = disks.TryGetValue(id, out var known) ? known : disks[id] = new();
         if (isInspection)
         {
-            AddBadShards(disk, line, (long)value);
+            AddBadShards(disk, line, (long)value, isCountedElsewhere: isOfUnit);
             return;
         }
 
@@ -99,7 +104,7 @@ public static class DiskMetricsParser
         };
     }
 
-    private static void AddBadShards(DiskCounters disk, ReadOnlySpan<byte> line, long shards)
+    private static void AddBadShards(DiskCounters disk, ReadOnlySpan<byte> line, long shards, bool isCountedElsewhere)
     {
         var error = FindLabel(line, "error=\""u8);
         var isDamage = error.IsEmpty;
@@ -111,7 +116,7 @@ public static class DiskMetricsParser
         {
             return;
         }
-        disk.BadShards += shards;
+        disk.BadShards += isCountedElsewhere ? 0 : shards;
         if (ulong.TryParse(FindLabel(line, "vuid=\""u8), out var vuid) && disk.DamagedVolumes.Count < MaxVolumesPerDisk)
         {
             disk.DamagedVolumes.Add((uint)(vuid >> 32));

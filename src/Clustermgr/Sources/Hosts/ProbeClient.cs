@@ -187,7 +187,7 @@ public sealed class ProbeClient(
         }
     }
 
-    /// <summary>Lists the disks whose inspection has finished. Only CubeFS master reports that.</summary>
+    /// <summary>Lists the disks whose inspection has finished. Only master up to June 2026 reports that.</summary>
     public async Task<List<ulong>> ListInspectedDisksAsync(Uri url, CancellationToken ct)
     {
         var options = new ClientOptions(url, cluster.Secret?.Reveal(), timeout, MaxBodyBytes);
