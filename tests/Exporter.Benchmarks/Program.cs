@@ -37,10 +37,12 @@ Console.CancelKeyPress += (_, press) =>
 var ct = interrupted.Token;
 if (verbs is ["fleet", .. var size])
 {
-    await HoldFleetAsync(
-        size is [var count] ? int.Parse(count, CultureInfo.InvariantCulture) : FleetProcesses.ClustersEach,
-        ct
-    );
+    var count = size is [var given] ? int.Parse(given, CultureInfo.InvariantCulture) : FleetProcesses.ClustersEach;
+    if (!FleetProcesses.CheckDescriptors(count))
+    {
+        return 1;
+    }
+    await HoldFleetAsync(count, ct);
     return 0;
 }
 foreach (var verb in verbs)

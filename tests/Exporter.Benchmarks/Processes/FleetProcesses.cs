@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Benchmarks.Processes;
 /// all.</summary>
 internal sealed class FleetProcesses : IAsyncDisposable
 {
-    /// <summary>A cluster needs about 20 descriptors, and a common limit is 20,000 for each process.</summary>
+    /// <summary>A cluster needs up to 25 descriptors, and a common limit is 20,000 for each process.</summary>
     public const int ClustersEach = 500;
 
     private readonly List<BenchmarkProcess> _children = [];
@@ -21,6 +21,22 @@ internal sealed class FleetProcesses : IAsyncDisposable
             Console.Error.WriteLine($"{up} members are up, not {membersUp}: the fleet has died, or is overloaded");
         }
         return up == membersUp;
+    }
+
+    /// <summary>Without this check, the runtime reports a lack of descriptors as "Out of memory".</summary>
+    public static bool CheckDescriptors(int clusters)
+    {
+        var needed = (25 * clusters) + 500;
+        var limit = Regex.Match(File.ReadAllText("/proc/self/limits"), @"Max open files +(\d+)").Groups[1].Value;
+        if (!long.TryParse(limit, out var allowed) || allowed >= needed)
+        {
+            return true;
+        }
+        Console.Error.WriteLine(
+            $"{clusters} clusters need about {needed} file descriptors, and the limit is {allowed}; "
+                + "raise ulimit -Hn, or run several smaller fleets"
+        );
+        return false;
     }
 
     public async Task StartAsync(int clusters, CancellationToken ct)
