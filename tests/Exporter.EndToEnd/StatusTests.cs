@@ -141,7 +141,11 @@ public sealed class StatusTests
     {
         await using var cluster = Started();
         await using var exporter = await LoopbackServer.StartAsync(
-            context => Task.FromResult(context.Response.StatusCode = 401),
+            context =>
+            {
+                context.Response.StatusCode = 401;
+                return Task.CompletedTask;
+            },
             Ct
         );
 

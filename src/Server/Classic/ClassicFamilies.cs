@@ -15,8 +15,8 @@ internal static class ClassicFamilies
             new Family(
                 "clustermgr_condition_command_info",
                 "cluster condition idc text",
-                "The command to run next for a condition, without the cluster flag.",
-                "Absent where there is none.",
+                "The command that a classic page suggests for a condition, without the flag --cluster.",
+                "Absent if no command would help.",
                 MetricType.Gauge
             ),
             (lines, scraped) =>
@@ -43,9 +43,9 @@ internal static class ClassicFamilies
         Each(
             "clustermgr_named_leader_info",
             "member leader_node raft_term raft_role",
-            "The leader that the member names, by node id.",
-            "raft_role is leader if the member leads itself, else follower. The rules tell from it, across sidecars, "
-                + "whether the members agree. Absent where all members are polled.",
+            "The node id of the leader that a sidecar's member reports.",
+            "raft_role is the role of the member itself. The classic rules compare this series across "
+                + "sidecars, to find members that disagree. Absent unless the exporter is a sidecar.",
             analysis =>
                 analysis.Snapshot.Members.Where(member =>
                     analysis.Snapshot.Settings.Sidecar && member is { Up: true, Reading.Raft.Leader: not 0 }

@@ -23,14 +23,14 @@ internal static class ExporterSeries
         Many(
             UrlInfo,
             "url",
-            "URL of this exporter's pages, to which links in alerts lead: --web.external-url, or else the host's name.",
-            "Always 1. Absent inside another program that does not set ExternalUrl.",
+            "The exporter's URL for links in alerts: --web.external-url, or else a URL with the name of its host.",
+            "Always 1. Absent if you embed the exporter as a library, and do not set the option ExternalUrl.",
             reading => reading.Url is { } url ? [new(true, url)] : []
         ),
         One(
             "clustermgr_exporter_rules_version",
             "Version of the alert rules that this exporter ships.",
-            "ClustermgrRulesOutdated compares it with that of the loaded rules.",
+            "ClustermgrRulesOutdated fires if the rules in Prometheus have a lower version.",
             reading => reading.RulesVersion
         ),
         One(
@@ -42,7 +42,7 @@ internal static class ExporterSeries
         Many(
             "clustermgr_exporter_shard_info",
             "shard total_shards",
-            "Number of this shard, from 0, and number of all shards.",
+            "The values of --shard and --total-shards, with which several exporters divide the clusters.",
             "Always 1. Absent without --total-shards.",
             reading => reading.Config.Share is { } share ? [new(true, $"{share.Shard}", $"{share.Count}")] : []
         ),
@@ -55,7 +55,7 @@ internal static class ExporterSeries
         One(
             "clustermgr_exporter_config_last_reload_successful",
             "1 if the last attempt to load the configuration succeeded.",
-            "0: the previous configuration stays in use.",
+            "After a failure, the previous configuration stays in use.",
             reading => reading.Config.LastReloadSuccessful
         ),
         One(
@@ -66,7 +66,7 @@ internal static class ExporterSeries
         ),
         One(
             "clustermgr_exporter_certificate_expiry_timestamp_seconds",
-            "Unix time at which the TLS certificate of this exporter's own pages expires.",
+            "Unix time at which the TLS certificate of this exporter's web server expires.",
             "Absent without tls_server_config in its web configuration.",
             reading => SampleValue.Time(reading.CertificateExpiresAt)
         ),
@@ -74,15 +74,15 @@ internal static class ExporterSeries
             "clustermgr_exporter_cluster_retired",
             "cluster",
             "1 for a cluster that was taken out of the configuration on purpose.",
-            "One for each name in retired_clusters: no alert reports it as unmonitored.",
+            "Each name in retired_clusters has this series, so that no alert reports the cluster as unmonitored.",
             reading => reading.Config.Retired.Select(cluster => new Line(true, cluster))
         ),
         Many(
             "clustermgr_exporter_cluster_unwatched_timestamp_seconds",
             "cluster",
             "Unix time at which a reload removed a cluster that had alerts.",
-            "Its alerts resolved then, although perhaps nothing was fixed. Present for a day, or until the cluster is "
-                + "polled again.",
+            "Removing a cluster resolves its alerts, even if the faults remain. Present for a day, or until "
+                + "the cluster is polled again.",
             reading =>
                 reading.Config.Unwatched.Select(removed => new Line(SampleValue.Time(removed.Value), removed.Key))
         ),
@@ -104,7 +104,7 @@ internal static class ExporterSeries
             "clustermgr_exporter_alerts",
             "state",
             "Pending and firing alerts, as this exporter evaluates the rules.",
-            "Without the watchdog. Absent before the first evaluation, ten seconds after the start.",
+            "The watchdog alert is not counted. Absent before the first evaluation, ten seconds after the start.",
             reading =>
                 reading.Alerting.Current is { } alerting
                     ? [new(alerting.Firing, "firing"), new(alerting.Alerts.Length - alerting.Firing, "pending")]
@@ -113,17 +113,18 @@ internal static class ExporterSeries
         Many(
             "clustermgr_exporter_problem_info",
             "problem reason",
-            "Each problem of the exporter itself that limits what it can see or keep.",
-            "Always 1; absent if there is none. problem: storage (a file under --storage.path cannot be read, "
-                + "written or locked), probes (they fail on the exporter's side) or overload (its timers run late).",
+            "Each problem of the exporter itself that keeps it from monitoring, or from saving its state.",
+            "Always 1; absent if there is none. problem is storage (a file under --storage.path cannot be "
+                + "read, written or locked), probes (they fail on the exporter's side) or overload (its timers run "
+                + "late).",
             reading =>
                 reading.Problems.Select(problem => new Line(true, problem.Problem, Incident.Shorten(problem.Reason)))
         ),
         Many(
             "clustermgr_exporter_evaluation_failure_info",
             "reason",
-            "Why this exporter cannot evaluate the rules: its page shows old alerts, and it sends none.",
-            "Always 1. Absent while it evaluates them.",
+            "Why this exporter cannot evaluate the rules. Meanwhile it shows old alerts, and sends none.",
+            "Always 1. Absent while the evaluation works.",
             reading => reading.Alerting.Failure is { Length: > 0 } reason ? [new(true, Incident.Shorten(reason))] : []
         ),
         Many(
@@ -151,7 +152,7 @@ internal static class ExporterSeries
         One(
             "clustermgr_exporter_last_scrape_timestamp_seconds",
             "Unix time of the previous scrape.",
-            "Absent before the first.",
+            "Absent until that has happened once.",
             reading => SampleValue.Time(reading.LastScrape)
         ),
         OfProcess("process_cpu_seconds_total", "User and system CPU time spent.", process => process.CpuSeconds),
@@ -211,8 +212,9 @@ internal static class ExporterSeries
         "http_request_duration_seconds",
         "code endpoint",
         "Duration of requests to this exporter.",
-        "endpoint is a page, login for refused requests (401, 429), or other. Scrapes are not included: Prometheus "
-            + "has scrape_duration_seconds. Each pair is absent until it first occurs.",
+        "endpoint names the requested web page. It is login for requests that were refused with 401 or "
+            + "429, and other for all remaining requests. Scrapes are not included: Prometheus has "
+            + "scrape_duration_seconds. Each pair is absent until it first occurs.",
         MetricType.Histogram
     );
 
@@ -220,7 +222,7 @@ internal static class ExporterSeries
         "http_requests_in_progress",
         "endpoint",
         "Requests to this exporter that are in progress.",
-        "Without scrapes. Absent until the first request."
+        "Scrapes are not counted. Absent until the first request."
     );
 
     public static readonly ImmutableArray<Family> All =

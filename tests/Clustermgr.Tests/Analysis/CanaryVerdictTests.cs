@@ -28,11 +28,11 @@ public sealed class CanaryVerdictTests
     [Theory]
     [InlineData("", 400, "yes")]
     [InlineData("++++", 400, "yes")]
-    [InlineData("++++--", 400, "no: z0 answers: broken")]
-    [InlineData("++++--+", 400, "intermittently: z0 answers: broken")]
+    [InlineData("++++--", 400, "no: requests to z0 fail (broken)")]
+    [InlineData("++++--+", 400, "intermittently: requests to z0 fail (broken)")]
     [InlineData("", 0, "no: too few hosts have free chunks")]
     [InlineData("+", 0, "yes")] // a successful write overrides the statistics
-    [InlineData("--", 0, "no: too few hosts have free chunks; z0 answers: broken")]
+    [InlineData("--", 0, "no: too few hosts have free chunks; requests to z0 fail (broken)")]
     public void CanaryWritesOverrideMemberStatistics(string writes, long writable, string text)
     {
         var space = new SpaceReading { Writable = writable, Idcs = [Live] };

@@ -75,7 +75,7 @@ public sealed class StatusTextTests
         Try(2, "refused");
 
         Assert.Equal(
-            [("writes", "no: access:9500 answers: refused; the last one worked 2m0s ago")],
+            [("writes", "no: requests to access:9500 fail (refused); the last one worked 2m0s ago")],
             SummaryRows.List(ClusterAnalysis.FromSnapshot(snapshot), []).Take(1)
         );
 

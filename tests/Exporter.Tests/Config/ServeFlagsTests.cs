@@ -47,7 +47,7 @@ public sealed class ServeFlagsTests
 
         var result = Read([$"--storage.path={state.Path}", "--clustermgr.url=http://127.0.0.1:1"]);
 
-        Assert.Equal(isAccepted, !result.Errors.Any());
+        Assert.Equal(isAccepted, result.Errors.Count == 0);
     }
 
     [Fact]

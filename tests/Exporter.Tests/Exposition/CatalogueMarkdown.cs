@@ -10,21 +10,37 @@ internal static class CatalogueMarkdown
             """
             # Metrics
 
-            Generated from the catalogues in `src/Server/Exposition` and `src/Server/Telemetry`; a test keeps it true.
+            This lists every series of `/metrics`. A test generates it from the exporter's source.
 
-            An unknown value is absent, never 0. A value becomes stale, and then absent, after `stale_after` failed
-            polls in a row (default: 3); until then the last answer stays, with `clustermgr_up` 0. Switches, disks and
-            services have intervals of their own, and are stale after as many of those.
+            **An unknown value is absent, never 0.** When a poll fails, `clustermgr_up` becomes 0, and the member's
+            other series keep their last value. After `stale_after` failed polls in a row (default: 3), that value is
+            *stale*, and the series disappears. Switches, disks, services and schedulers have their own poll intervals,
+            and become stale after the same number of those intervals.
 
-            The last column names the fields in clustermgr's answers, as master spells them; releases up to v3.5.3
-            write some in camelCase (`raftState` for `raft_state`). `leader_host` has no series:
-            `clustermgr_raft_leader_node_id` has the same information.
+            | term | meaning |
+            |---|---|
+            | member, peer | A clustermgr process. The leader calls the members its peers. |
+            | voter, learner | A member that counts for the quorum, and one that only copies the log. |
+            | blobnode, shardnode | A server that stores data, and one that stores the metadata of blobs. |
+            | access service | The service that clients send their writes and reads to. |
+            | proxy, scheduler | The services that allocate volumes, and that run background tasks such as repairs. |
+            | IDC | A data center. |
+            | volume, unit | A volume holds blobs. It consists of data units and parity units, on different disks. |
+            | chunk | The space for one unit on a disk. |
+            | code mode | The layout of a volume: EC6P6 has six data units and six parity units. |
+            | expired, dropped | An expired disk sends no heartbeat. A dropped disk was emptied on purpose. |
+            | canary | The exporter's optional test, which writes and reads a small blob. |
+            | condition | One symptom that the exporter looks for. An incident joins the conditions of one cause. |
 
-            Integers are written exactly; Prometheus stores 64-bit floats, and rounds integers above 2^53. Timestamps
-            are Unix seconds with milliseconds.
+            The last column often begins with the source of the value: a path of CubeFS's API, or a field of `/stat`.
+            Fields are spelled as in CubeFS's master branch; up to v3.5.3, `raft_state` is `raftState`, for example. The
+            series about the chunks of hosts come from `/disk/list`, which the exporter reads every five minutes. They
+            count no free chunks on disks that are read-only or being dropped. If clustermgr may allocate more chunks
+            than a disk has (`oversold_free_chunk_cnt`), they count that larger number.
 
+            The exporter writes integers exactly, but Prometheus rounds those above 2^53. Timestamps are Unix seconds.
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`
-            header. The samples are the same in both. The text format has no type info: there, an info is a gauge.
+            header. A series of the type info always has the value 1; the text format calls it a gauge.
 
             """
         );
@@ -34,7 +50,7 @@ internal static class CatalogueMarkdown
 
     private static void Section(TextWriter to, string title, IEnumerable<Family> families)
     {
-        to.Write($"\n## {title}\n\n| series | type | labels | meaning | source, absence |\n|---|---|---|---|---|\n");
+        to.Write($"\n## {title}\n\n| series | type | labels | meaning | source and notes |\n|---|---|---|---|---|\n");
         foreach (var family in families)
         {
             var unit = family.Unit == "" ? "" : $", {family.Unit}";

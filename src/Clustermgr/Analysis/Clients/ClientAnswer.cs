@@ -43,7 +43,8 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
             _ => throw new ArgumentOutOfRangeException(nameof(Answer), Answer, null),
         };
 
-    private string Errors => string.Join("; ", Failing.Select(canary => $"{canary.Name} answers: {canary.Error}"));
+    private string Errors =>
+        string.Join("; ", Failing.Select(canary => $"requests to {canary.Name} fail ({canary.Error})"));
 
     /// <summary>The obstacle as text, or the canary errors if no cause is known. Empty without an obstacle.</summary>
     public Message Reason => Conclusion ?? Message.Verbatim(Errors);

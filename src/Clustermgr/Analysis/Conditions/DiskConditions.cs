@@ -161,7 +161,7 @@ internal static class DiskConditions
             where idc.Usable < idc.LargestHost
             select new Finding(
                 new(Idc: idc.Idc),
-                $"If the largest host in {idc.Idc} failed, its data would not fit on the others.",
+                $"{idc.Idc} has no room to repair a failure of its largest host.",
                 "Add disks before one breaks."
             )
         );

@@ -184,7 +184,7 @@ internal static class IncidentFinder
     private static Incident CreateOwn(ConditionAnalysis analysis, List<Condition> same)
     {
         var kind = same[0].Kind;
-        var others = same.Count == 1 ? "" : $", and {same.Count - 1} more";
+        var others = same.Count == 1 ? "" : $" (and {same.Count - 1} similar)";
         ImmutableArray<string> subjects =
         [
             .. same.Select(condition => condition.Subject.Member + condition.Subject.Idc)

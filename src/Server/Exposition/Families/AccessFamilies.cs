@@ -13,9 +13,10 @@ internal static class AccessFamilies
         Lines(
             "clustermgr_client_requests_total",
             "operation result",
-            "Requests of clients since the exporter started: write or read; succeeded, failed or cut_short.",
-            "/metrics of the access services, without 4xx. cut_short is a read that ended early without a sign of a "
-                + "fault, such as a canceled download. Absent while no access service is measured.",
+            "Writes and reads of clients since the exporter started, by result.",
+            "/metrics of the access services. Requests that end with 4xx are left out. result is succeeded, "
+                + "failed or cut_short. cut_short is a read that ended early without a sign of a fault, such as a "
+                + "canceled download. Absent while no access service is measured.",
             (lines, analysis) =>
             {
                 if (analysis.Clients.Requests.Measured.IsEmpty)

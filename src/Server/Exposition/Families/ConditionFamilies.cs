@@ -16,10 +16,9 @@ internal static class ConditionFamilies
         Each(
             "clustermgr_condition",
             Labels,
-            "Whether a condition holds: 0 no, 1 yes, 2 unknown to this exporter.",
-            "condition is the name of an alert: quorum_lost is decided for QuorumLost. Where another exporter may "
-                + "know better, the least value is the best view; other conditions are absent while they do not hold. "
-                + "All are absent before every member was polled.",
+            "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
+            "With several exporters, take the minimum of their values. Most conditions have no series while "
+                + "their value would be 0. Absent until every member was polled.",
             analysis =>
                 analysis.Diagnosis.Conditions.Where(condition =>
                     condition.State != ConditionState.No
@@ -35,7 +34,8 @@ internal static class ConditionFamilies
                 "clustermgr_condition_info",
                 $"cluster {Labels} title text",
                 "Description of a condition that holds.",
-                "Absent while no condition holds. If a condition becomes unknown, its last text stays, with the time of confirmation.",
+                "Absent while no condition holds. If the exporter can no longer tell, the last text stays, and "
+                    + "says when the condition was last seen.",
                 MetricType.Gauge
             ),
             (lines, scraped) =>
@@ -64,15 +64,16 @@ internal static class ConditionFamilies
         Lines(
             "clustermgr_command_info",
             "program flags",
-            "How the commands in alerts run this program for this cluster.",
-            "In Kubernetes, program has the kubectl exec form. Always present.",
+            "The program name and the flags that the commands in this cluster's alerts use.",
+            "In Kubernetes, program begins with kubectl exec. Always present.",
             (lines, analysis) => lines.Add(true, CommandText.Call, analysis.Snapshot.Settings.CommandFlags)
         ),
         Each(
             "clustermgr_condition_impact",
             "condition",
             "The impact of the incident that a condition belongs to, as in clustermgr_incident.",
-            "2 if it belongs to none. Absent unless the condition holds, or has been unknown since it held.",
+            "The value is 2 if the condition belongs to no incident. Absent once the condition is known to "
+                + "be over.",
             analysis =>
                 analysis
                     .Whole.Diagnosis.Holding.Concat(
@@ -88,10 +89,9 @@ internal static class ConditionFamilies
         Each(
             "clustermgr_incident",
             "cause harm title",
-            "What is broken, and its impact (the label harm), from 1 to 6.",
-            "6: data is at risk, 5: no client can write or read, 4: some cannot, "
-                + "3: clients are at risk, 2: degraded, 1: no "
-                + "client impact. One for each cause; absent while nothing is wrong.",
+            "Each current incident. The value is its impact from 1 to 6, which the label harm gives as a word.",
+            "6: data is at risk, 5: no client can write or read, 4: some cannot, 3: clients are at risk, 2: "
+                + "degraded, 1: no client impact. Absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
             (lines, incident) =>
                 lines.Add(

@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class DiskFamilies
 {
-    private const string Absent = "Absent before the first complete reading and once it is stale.";
+    private const string Absent = "Absent until the list was read completely, and once it is stale.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -29,7 +29,7 @@ internal static class DiskFamilies
             "clustermgr_disk_state_since_timestamp_seconds",
             "disk_id",
             "Unix time at which this exporter first saw the current state of the disk.",
-            $"clustermgr does not record it. {Absent}",
+            $"The state may be older, because clustermgr does not record when it began. {Absent}",
             GetDisks,
             (lines, analysis, record) =>
                 lines.Add(SampleValue.Time(analysis.Snapshot.ToWallClock(record.Since)), $"{record.Disk.Id}")
@@ -38,8 +38,7 @@ internal static class DiskFamilies
             "clustermgr_disk_replaced",
             "disk_id",
             "1 if a repaired disk was replaced: a normal disk is registered at its path. 0 if not.",
-            "/disk/list?status=1, every 5 minutes. Absent for a disk that is not repaired, or before the first listing. "
-                + Absent,
+            "/disk/list?status=1, every 5 minutes. Only repaired disks have this series. " + Absent,
             GetDisks,
             (lines, analysis, record) =>
             {
@@ -52,9 +51,9 @@ internal static class DiskFamilies
         Each(
             "clustermgr_disk_units",
             "disk_id idc state",
-            "Units of volumes that are still on a disk that is not normal. Pull only a disk with 0.",
-            "/volume/unit/list, 32 disks per round. A repaired or dropped disk can still hold units. Absent for a "
-                + $"disk that was not checked yet. {Absent}",
+            "Units that are still on a failed or dropped disk. Do not remove the device before this is 0.",
+            "/volume/unit/list. The exporter checks 32 disks at a time. A repaired or dropped disk can still "
+                + $"hold units. Absent for a disk that was not checked yet. {Absent}",
             GetDisks,
             (lines, analysis, record) =>
             {
@@ -71,7 +70,8 @@ internal static class DiskFamilies
             "clustermgr_disks_by_health",
             "state",
             "Blobnode disks by their measured health: hung, corrupt, slow, ok or unmeasured.",
-            "/stat and /metrics of each blobnode. Failed disks are in clustermgr_disks. Absent before the first listing of all disks; hung, corrupt and slow also while they are 0.",
+            "/stat and /metrics of each blobnode. Failed disks are in clustermgr_disks. Absent until all "
+                + "disks were listed. The states hung, corrupt and slow have no series while their count is 0.",
             analysis =>
                 analysis
                     .Storage.Health.Unhealthy.Select(disk => disk.Health)
@@ -95,25 +95,28 @@ internal static class DiskFamilies
             "clustermgr_shardnode_disk_info",
             "disk_id host path idc state",
             "Each broken disk of a shardnode, at most 200 per cluster.",
-            "/shardnode/disk/list, on master only. Never use this disk_id in a call for blobnodes: they number their "
-                + "disks separately. Absent if there is none.",
+            "/shardnode/disk/list. Needs the master branch of CubeFS. Never use this disk_id in a command "
+                + "about blobnodes: there, the same number is another disk. Absent if there is none.",
             analysis => analysis.Snapshot.BrokenShardnodeDisks,
             (lines, disk) => lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, "broken")
         ),
         Each(
             "clustermgr_repair_target_hosts",
             "disk_id idc",
-            "Hosts that can take any unit of a disk that is broken or repairing.",
-            "Live blobnodes of its IDC with a free chunk, without its own host and as many as its volumes use already. At "
-                + "0 nothing may be repairable, however many chunks are free. Absent where clustermgr_hosts_spare is.",
+            "Hosts that are sure to be available as a target for the repair of this disk.",
+            "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. It subtracts "
+                + "the hosts that a volume already uses there, because they cannot take a second unit. At 0, the "
+                + "repair can be blocked although chunks are free. Absent whenever clustermgr_hosts_spare is "
+                + "absent.",
             analysis => DiskFacts.GetRepairTargets(analysis.Storage),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),
         Each(
             "clustermgr_disk_job_info",
             "disk_id volume stage target_disk target_host",
-            "The first jobs of a disk whose repair or drop is stalled, at most 5: the volume and the target.",
-            "/kv/list. target_disk is 0 until clustermgr has chosen one. Absent while units move.",
+            "Up to 5 waiting jobs of a stalled repair or drop, each with its volume and its target disk.",
+            "/kv/list. target_disk is 0 until clustermgr has chosen one. Absent while the repair or drop "
+                + "makes progress.",
             analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, disk) =>
             {

@@ -22,10 +22,11 @@ internal static class PageFamilies
         Lines(
             "clustermgr_page",
             Labels,
-            "1 to wake somebody, 0 once recovery was seen.",
-            "Absent while the exporter cannot tell, or a delay is running. "
-                + "0 with an empty subject: no other subject of "
-                + "this page is faulty. At most 21 subjects of a page are 1.",
+            "1 if this exporter wants the page to fire, 0 if it sees that there is no such fault.",
+            "Absent while the exporter cannot tell, and while a fault waits for its delay. subject names "
+                + "what is faulty, such as a disk or a member. A 0 with an empty subject clears all subjects that "
+                + "have no series of their own. A page names up to 20 subjects, and reports any further ones "
+                + "together, under the subject others.",
             (lines, analysis) =>
             {
                 foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
@@ -47,8 +48,8 @@ internal static class PageFamilies
                 "clustermgr_page_info",
                 $"cluster {Labels} scope title advice command",
                 "The texts of an open page.",
-                "scope is cluster, local or disk while clients fail or soon will, and otherwise empty. "
-                    + "Absent while no page is open.",
+                "While clients fail or soon will, scope says how far the fault reaches: cluster, local (one "
+                    + "process) or disk. Otherwise scope is empty. Absent while no page is open.",
                 MetricType.Gauge
             ),
             (lines, analysis) =>
@@ -84,8 +85,8 @@ internal static class PageFamilies
             "clustermgr_ticket",
             "cluster ticket subject host disk_id title advice",
             "1 for a ticket that is firing in this exporter, 0 for one that is pending.",
-            "ticket is the name of its alert and runbook. "
-                + "The texts are empty while it is pending, and refreshed every 5 minutes. Absent otherwise."
+            "ticket is the name of the ticket, such as MemberDown. title and advice are empty until it "
+                + "fires, and are then refreshed every 5 minutes. Absent while no ticket is pending or firing."
         ),
         (lines, tickets) =>
         {

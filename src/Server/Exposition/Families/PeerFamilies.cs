@@ -32,14 +32,15 @@ internal static class PeerFamilies
         ),
         PerPeer(
             "clustermgr_raft_peer_active",
-            "0 if the leader has reported the peer as inactive for 15 s.",
-            "peers[].active, smoothed, because it flickers. The leader itself is always active. After a start of the "
-                + "exporter, absent for up to 15 s if only the leader calls the peer inactive.",
+            "1 if the peer is active, 0 once the leader has reported it as inactive for 15 s.",
+            "peers[].active. The exporter waits 15 s, because that field is often false for a moment. The "
+                + "leader itself is always active. In the exporter's first 15 s, a peer that the leader reports as "
+                + "inactive may have no series yet.",
             peer => peer.Active
         ),
         PerFollower(
             "clustermgr_raft_peer_paused",
-            "1 while the leader holds back entries for the peer.",
+            "1 while the leader has paused sending log entries to the peer.",
             "peers[].paused.",
             row => row.Paused
         ),
@@ -70,8 +71,8 @@ internal static class PeerFamilies
         Each(
             "clustermgr_raft_peer_state",
             "peer host state",
-            "State set: the replication state of the peer is 1, the others 0.",
-            $"peers[].state. unknown is present only while its value is 1. {NoLeaderNorOwnRow}",
+            "1 for the replication state that the peer is in, 0 for the other states.",
+            $"peers[].state. The state unknown has a series only while the peer is in it. {NoLeaderNorOwnRow}",
             GetFollowers,
             (lines, row) =>
             {
@@ -88,7 +89,8 @@ internal static class PeerFamilies
 
     // On real clusters a healthy leader may report itself as inactive or in StateProbe.
     private const string NoLeaderNorOwnRow =
-        "Absent while no member answers as leader, and for the leader itself: its own row does not reflect its health.";
+        "Absent while no member answers as leader. The leader has no such series, because what it "
+        + "reports about itself is not reliable.";
 
     private static FamilyRenderer<ClusterAnalysis> PerPeer(
         string name,

@@ -13,7 +13,7 @@ internal static class QuorumFamilies
             "clustermgr_cluster_info",
             "",
             "Labels of the cluster from the configuration; the value is always 1.",
-            "labels in the configuration. Absent if there are none.",
+            "Absent unless you set clusters[].labels.",
             (lines, analysis) =>
             {
                 if (!analysis.Snapshot.Settings.Labels.IsEmpty)
@@ -34,24 +34,30 @@ internal static class QuorumFamilies
             Absent,
             analysis => analysis.Raft.Voters
         ),
-        PerCluster("clustermgr_cluster_quorum", "Majority of the voters.", Absent, analysis => analysis.Raft.Quorum),
+        PerCluster(
+            "clustermgr_cluster_quorum",
+            "Number of voters that make a majority.",
+            Absent,
+            analysis => analysis.Raft.Quorum
+        ),
         PerCluster(
             "clustermgr_cluster_quorum_margin",
-            "Fault tolerance: voters that answer and are not partitioned, minus the majority.",
-            $"Negative: no quorum. {AbsentWithoutMembers}",
+            "Fault tolerance: how many more voters can fail before the quorum is lost.",
+            "A voter counts if it answers and is not partitioned. A negative value means that the quorum is "
+                + $"lost. {AbsentWithoutMembers}",
             analysis => analysis.Raft.QuorumMargin
         ),
         PerCluster(
             "clustermgr_cluster_leaders",
-            "Distinct leaders that members name in the highest term.",
-            "0: none. 2 or more: raft is broken. Absent if the exporter polls only one member, and while no member "
-                + "answers.",
+            "Number of different leaders that the members report for the newest term.",
+            "0 means that there is no leader, and 2 or more that raft is broken. Absent if the exporter "
+                + "polls only one member, and while no member answers.",
             analysis => analysis.Raft.Leaders
         ),
         Lines(
             "clustermgr_leader_unlisted_info",
             "host",
-            "The leader that the members name, if the exporter's configuration does not list it.",
+            "The leader that the members report, if the exporter's configuration does not list it.",
             "leader_host. Absent if the leader is listed, if the exporter polls only one member, and while a listed "
                 + "member has never answered.",
             (lines, analysis) =>
@@ -65,18 +71,19 @@ internal static class QuorumFamilies
         Each(
             "clustermgr_clients_can_write",
             "member",
-            "1 if a client that queries the member can write.",
-            "0 if not: clustermgr_client_write_obstacle_info says why. The access service asks a random member every "
-                + "3 s, and writes only if read_only is false and writable_space is above 0. Absent while the member "
-                + "does not answer or reports no disk.",
+            "1 if this member tells access services that the cluster is writable, 0 if not.",
+            "For a 0, clustermgr_client_write_obstacle_info has the reason. The access service asks a random "
+                + "member every 3 s, and writes only if read_only is false and writable_space is above 0. Absent "
+                + "while the member does not answer or reports no disk.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) => lines.Add(memberWrites.Second?.CanWrite, memberWrites.First.Name)
         ),
         PerCluster(
             "clustermgr_cluster_can_write",
-            "1 if clients can write to the cluster, 0 if not, 0.5 if intermittently, or not in every IDC.",
-            "The canary's result, or else inferred from the members and the proxies. Absent while neither is "
-                + "known, and if the exporter polls only one member.",
+            "1 if clients can write to the cluster, 0.5 if only some writes succeed, 0 if none do.",
+            "The canary and the requests of clients decide this. Without them, the exporter infers it from "
+                + "the members and the proxies. Absent while it cannot tell, and if the exporter polls only one "
+                + "member.",
             analysis =>
                 analysis.Snapshot.Settings.Sidecar
                     ? default
@@ -91,13 +98,13 @@ internal static class QuorumFamilies
         Each(
             "clustermgr_client_write_obstacle_info",
             "member kind idc",
-            "Why a client that queries the member cannot write.",
+            "Why this member tells access services that the cluster is not writable.",
             "kind is no_quorum (no leader is elected), cut_off (the member is partitioned from the other "
-                + "members), removed (the "
-                + "leader does not list it), hosts (an IDC has fewer live hosts than a stripe needs), space (the disks "
-                + "are full), read_only_disks (all are), volumes (none can be allocated, and disks have expired), "
-                + "no_volume (there is none, or all are locked), or read_only. idc says where hosts or disks are "
-                + "missing, a line for each. Absent while clients can write.",
+                + "members), removed (the leader does not list it), hosts (an IDC has fewer live hosts than a "
+                + "volume needs), space (the disks are full), read_only_disks (all disks are read-only), volumes "
+                + "(no volume can be allocated, and disks have expired), no_volume (all volumes are locked, or "
+                + "none exists), or read_only. Each IDC that lacks hosts or disks has its own series. Absent while "
+                + "clients can write.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) =>
             {
@@ -114,16 +121,17 @@ internal static class QuorumFamilies
             "clustermgr_member_safe_to_restart",
             "member",
             "1 if a majority of healthy, caught-up voters remains without the member.",
-            "0 if not, or if no leader answers that could confirm it. Absent until a leader has listed the voters, "
-                + "while it depends on a voter that never answered, and on a follower's sidecar that has not found "
-                + "its peers.",
+            "The value is 0 while no leader answers. Absent until a leader has listed the voters, and while "
+                + "the result depends on a voter that has never answered. The sidecar of a follower has this "
+                + "series only once it has found the other members.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Raft.SafeToRestart),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),
     ];
 
     private const string Absent =
-        "Absent until a leader has listed the voters. A sidecar has it only while that member leads.";
+        "Absent until a leader has listed the voters. A sidecar has this series only while its own "
+        + "member is the leader.";
 
     private const string AbsentWithoutMembers = Absent + " Also absent while no member answers.";
 }

@@ -14,8 +14,9 @@ internal static class RaftFamilies
         EachStat(
             "clustermgr_raft_state",
             "member state",
-            "State set: the member's raft state is 1, the others 0.",
-            "raft_status.raft_state. candidate, pre_candidate and unknown are present only while their value is 1.",
+            "1 for the raft state that the member is in, 0 for the other states.",
+            "raft_status.raft_state. The states candidate, pre_candidate and unknown have a series only "
+                + "while the member is in them.",
             (lines, member, stat) =>
             {
                 var state = LabelNames.ToLabel(stat.Raft.State);
@@ -27,13 +28,13 @@ internal static class RaftFamilies
         ),
         PerStat(
             "clustermgr_raft_has_leader",
-            "1 if the member knows a leader. It names a dead leader for another 10 to 20 s.",
+            "1 if the member reports a leader. After the leader dies, this stays 1 for 10 to 20 s.",
             "raft_status.leader is not 0.",
             stat => stat.Raft.Leader != 0
         ),
         PerStat(
             "clustermgr_raft_leader_node_id",
-            "Node id of the leader that the member names, 0 for none.",
+            "Node id of the leader that the member reports, 0 for none.",
             "raft_status.leader.",
             stat => stat.Raft.Leader
         ),
@@ -52,7 +53,7 @@ internal static class RaftFamilies
         PerStat(
             "clustermgr_raft_term",
             "Raft term. It increases with each election.",
-            "raft_status.term. Integers are written exactly; Prometheus rounds them above 2^53.",
+            "raft_status.term.",
             stat => stat.Raft.Term
         ),
         PerStat(
@@ -69,7 +70,7 @@ internal static class RaftFamilies
         ),
         PerStat(
             "clustermgr_raft_storage_applied_index",
-            "Highest log index handed to the application.",
+            "Highest log index that raft has handed to clustermgr to apply.",
             "raft_status.raft_applied.",
             stat => stat.Raft.RaftApplied
         ),
@@ -81,8 +82,8 @@ internal static class RaftFamilies
         ),
         PerStat(
             "clustermgr_raft_applying_batches",
-            "Batches queued for the state machine, at most 128.",
-            "raft_status.applying_length; from v3.3.",
+            "Batches of log entries that wait to be applied, at most 128.",
+            "raft_status.applying_length. Needs CubeFS v3.3 or later.",
             stat => stat.Raft.ApplyingLength
         ),
         PerMember(

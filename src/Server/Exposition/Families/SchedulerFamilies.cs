@@ -7,13 +7,10 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class SchedulerFamilies
 {
-    private const string Absent =
-        "Absent if no scheduler is polled or answers, and once the answer is stale (after stale_after times "
-        + "scheduler_interval).";
+    private const string Absent = "Absent until a scheduler has answered, and once its answer is stale.";
 
     private const string DiskSource =
-        "/volume/unit/list of each disk that is broken, repairing or dropping, 32 per round. A job moves one unit. "
-        + "Absent once the disk is repaired or dropped.";
+        "/volume/unit/list. A job moves one unit. Absent once the disk is repaired or dropped.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -61,7 +58,8 @@ internal static class SchedulerFamilies
         Each(
             "clustermgr_disk_migration_advanced_timestamp_seconds",
             "disk_id task",
-            "Unix time at which this exporter last saw progress of the disk, or first saw the disk.",
+            "Unix time at which the disk's repair or drop last made progress, or else when the exporter "
+                + "first saw it.",
             DiskSource,
             analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, analysis, disk) =>
@@ -77,14 +75,15 @@ internal static class SchedulerFamilies
         Each(
             "clustermgr_task_errors_total",
             "task",
-            "Errors of a task, of all schedulers since each was started.",
-            "/stats: total_err_cnt of shard_repair and blob_delete; each scheduler counts its own. " + Absent,
+            "Errors of a background task, summed over all schedulers.",
+            "/stats: total_err_cnt of shard_repair and blob_delete. Each scheduler counts from its own start. "
+                + Absent,
             GetTasks,
             (lines, task) => lines.Add(task.Errors, task.Task)
         ),
         PerCluster(
             "clustermgr_lost_blob_errors_total",
-            "Shard repairs that found too few shards to rebuild a blob, of all schedulers.",
+            "Shard repairs that found too few shards to rebuild a blob, summed over all schedulers.",
             $"/stats: \"shard may be lost\" in err_stats of shard_repair. Each retry of a blob counts. {Absent}",
             analysis => GetTasks(analysis).Max(task => task.LostBlobErrors)
         ),

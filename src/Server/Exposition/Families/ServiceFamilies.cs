@@ -14,8 +14,8 @@ internal static class ServiceFamilies
             "clustermgr_service_instances",
             "service idc status",
             "Registered instances of a service, online and offline.",
-            "online: in /service/get. offline: only in /service/list. Absent before the first complete reading and "
-                + "once it is stale.",
+            "An instance is online if /service/get lists it, and offline if only /service/list does. Absent "
+                + "until the list was read completely, and once it is stale.",
             analysis => analysis.Snapshot.Services.Counts,
             (lines, count) =>
             {
@@ -27,8 +27,8 @@ internal static class ServiceFamilies
             "clustermgr_service_offline_info",
             "service idc host",
             "Each instance that is registered but offline, at most 64 per service.",
-            "In /service/list, but not in /service/get. Absent if there is none, before the first complete reading "
-                + "and once it is stale.",
+            "/service/list, /service/get. Absent while no instance is offline, and while the list is unknown "
+                + "or stale.",
             analysis => analysis.Snapshot.Services.Services.Values.SelectMany(service => service.Offline),
             (lines, instance) => lines.Add(true, instance.Service, instance.Idc, instance.Host)
         ),
@@ -36,9 +36,9 @@ internal static class ServiceFamilies
             "clustermgr_hosts",
             "service idc state",
             "Registered blobnodes, proxies and schedulers by their state, from heartbeat and probe.",
-            "state: healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, unverified, "
-                + "unknown, retired, starting or foreign; see alerting-reference.md. "
-                + "Absent while 0, except for healthy.",
+            "state is healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, "
+                + "unverified, unknown, retired, starting or foreign; see alerting-reference.md. Absent for a "
+                + "state that no process is in; only healthy is also reported as 0.",
             analysis => analysis.Services.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
             (lines, hosts) =>
             {

@@ -16,9 +16,9 @@ internal static class SpaceFamilies
             "clustermgr_space_capacity_bytes",
             "node_type",
             "User data that the disks can hold; for blobnodes, the raw space without parity.",
-            "total_space; for blobnodes, multiplied by N / (N + M + L) of the widest code mode (/config/get of "
-                + "code_mode), as clustermgr computes the writable space. Absent for blobnodes while the code modes "
-                + $"are unknown. {Absent}",
+            "total_space. For blobnodes, it is multiplied by the share of data units in the code mode with "
+                + "the most units: by half for EC6P6. clustermgr computes the writable space in the same way. "
+                + $"Absent for blobnodes while the code modes are unknown. {Absent}",
             GetNodeTypes,
             (lines, analysis, node) =>
                 lines.Add(
@@ -37,10 +37,15 @@ internal static class SpaceFamilies
         Space(
             "clustermgr_space_readonly_bytes",
             "Free space on read-only disks.",
-            "readonly_space; from v3.5.1.",
+            "readonly_space. Needs CubeFS v3.5.1 or later.",
             space => space.Readonly
         ),
-        Space("clustermgr_space_reserved_bytes", "Reserved space.", "reserved_space; master.", space => space.Reserved),
+        Space(
+            "clustermgr_space_reserved_bytes",
+            "Reserved space.",
+            "reserved_space. Needs the master branch of CubeFS.",
+            space => space.Reserved
+        ),
         Space("clustermgr_nodes", "Registered nodes.", "total_blob_node, total_shard_node.", space => space.Nodes),
         Space("clustermgr_space_disks", "Disks included in the space statistics.", "total_disk.", space => space.Disks),
         Idc(
@@ -52,10 +57,11 @@ internal static class SpaceFamilies
         Each(
             "clustermgr_disks",
             "node_type idc state",
-            "Disks by state. The states overlap: usable = available - expired.",
-            "disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, dropping, dropped. silent: "
-                + "expired, or on a blobnode that is registered and not live, whichever are more: a member that just "
-                + $"started calls no disk expired. {Absent}",
+            "Disks by state. A disk can count in several states: available includes the expired disks.",
+            "disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, dropping, dropped. "
+                + "The state silent counts the disks that send no heartbeat. It usually equals expired. But a "
+                + "member that has just started reports no expired disks, so the exporter also counts the disks of "
+                + $"offline blobnodes, and takes the larger number. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {
@@ -80,33 +86,33 @@ internal static class SpaceFamilies
         Idc(
             "clustermgr_chunks_free",
             "Free chunks.",
-            "disk_stat_infos[].total_free_chunk: also of disks that are out of use; see "
-                + $"clustermgr_chunks_usable. {AbsentBlobnode}",
+            "disk_stat_infos[].total_free_chunk. This can include the chunks of broken and expired disks, "
+                + $"which clustermgr_chunks_usable leaves out. {AbsentBlobnode}",
             idc => idc.ChunksFree
         ),
         Idc(
             "clustermgr_chunks_oversold_free",
-            "Free chunks with overselling.",
-            $"disk_stat_infos[].total_oversold_free_chunk; master. {AbsentBlobnode}",
+            "Free chunks, including those that clustermgr may allocate beyond the disks' real capacity.",
+            $"disk_stat_infos[].total_oversold_free_chunk. Needs the master branch of CubeFS. {AbsentBlobnode}",
             idc => idc.ChunksOversoldFree
         ),
         Idc(
             "clustermgr_shards",
-            "Shards that the disks can hold.",
-            $"disk_stat_infos[].total_shard; master. {Absent}",
+            "Metadata shards that the disks of shardnodes can hold.",
+            $"disk_stat_infos[].total_shard. Needs the master branch of CubeFS. {Absent}",
             idc => idc.Shards
         ),
         Idc(
             "clustermgr_shards_free",
-            "Free shards.",
-            $"disk_stat_infos[].total_free_shard; master. {Absent}",
+            "Metadata shards that the disks of shardnodes still have room for.",
+            $"disk_stat_infos[].total_free_shard. Needs the master branch of CubeFS. {Absent}",
             idc => idc.ShardsFree
         ),
     ];
 
     private const string AbsentBlobnode = "Absent while no member answers as leader.";
     private const string Absent =
-        "Absent while no member answers as leader; for shardnode also if there is no such node, disk, IDC or space.";
+        "Absent while no member answers as leader. A cluster without shardnodes has no series for that " + "node_type.";
 
     private static FamilyRenderer<ClusterAnalysis> Space(
         string name,

@@ -15,14 +15,13 @@ internal static class TaskFamilies
         Each(
             "clustermgr_task_switch",
             "task state",
-            "State set: the state of the task's switch is 1, the others 0.",
-            "/config/get. Only the exact value true enables a task; false and Disable disable it; the server stores "
-                + "any other value, but ignores it (ineffective), and it never reads the key vol_inspect. ineffective "
-                + "and unset are present only while their value is 1. If the "
-                + "switch was not read, or the reading is stale, only unknown is present. Absent while unset: "
-                + "vol_inspect, and up to v3.5.3 shard_disk_repair and shard_node_blob_delete, which those releases "
-                + "do not have. Switches are read every task_interval; in a healthy cluster, enabled ones whose "
-                + "task runs are read every five minutes.",
+            "1 for the state that the task's switch is in, 0 for the other states.",
+            "/config/get. The value true enables a task, and the values false and Disable disable it. CubeFS "
+                + "ignores any other value, and the misspelled key vol_inspect: their state is ineffective. The "
+                + "states ineffective and unset have a series only while the switch is in them. A switch that "
+                + "could not be read has only the state unknown. Absent for an unset switch that your version of "
+                + "CubeFS does not use, such as shard_disk_repair up to v3.5.3. The exporter reads each switch "
+                + "every task_interval, or every five minutes while its task runs in a healthy cluster.",
             analysis => TaskSwitches.GetPresent(analysis.Snapshot),
             (lines, record) =>
             {
@@ -43,8 +42,9 @@ internal static class TaskFamilies
         ),
         PerCluster(
             "clustermgr_linearizable_read_up",
-            "1 if the last linearizable read reached a quorum, 0 if not.",
-            "/config/get, the only reliable probe of the quorum. Absent before the first conclusive read.",
+            "1 if the exporter's last read that needs a quorum succeeded, 0 if not.",
+            "/config/get. This is the only reliable test of the quorum. Absent until a read has shown "
+                + "whether there is a quorum.",
             analysis => analysis.Snapshot.LinearizableReadUp
         ),
     ];

@@ -32,15 +32,16 @@ internal static class VolumeFamilies
         ),
         PerCluster(
             "clustermgr_volumes_allocatable",
-            "Volumes that can be allocated. It falls only when an allocation is tried.",
-            $"volume_stat.can_alloc_volume. An old value is too high. {Absent}",
+            "Volumes that clustermgr can hand out for new writes.",
+            "volume_stat.can_alloc_volume. The value can be too high, because clustermgr lowers it only when "
+                + $"it tries to hand out a volume. {Absent}",
             analysis => GetVolumes(analysis)?.Allocatable
         ),
         Each(
             "clustermgr_volume_unlocking_info",
             "volume",
             "Each volume that is being unlocked, at most 20.",
-            "/v2/volume/list?status=4, read with the disks. Absent if there is none.",
+            "/v2/volume/list?status=4. It is read every disk_interval. Absent if there is none.",
             analysis => analysis.Snapshot.UnlockingVolumes,
             (lines, volume) => lines.Add(true, $"{volume}")
         ),

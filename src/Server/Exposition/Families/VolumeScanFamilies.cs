@@ -11,15 +11,11 @@ namespace ClustermgrExporter.Exposition.Families;
 /// <summary>Metrics of the remaining redundancy of volumes, and of the free chunks of hosts.</summary>
 internal static class VolumeScanFamilies
 {
-    private const string Absent =
-        "Absent without volume_scan_interval, before the first complete scan, and once it is stale.";
+    private const string Absent = "Needs volume_scan_interval. Absent until a scan has finished, and once it is stale.";
 
-    private const string DiskSource =
-        "/disk/list of normal disks, every five minutes: host, idc, free_chunk_cnt (or oversold_free_chunk_cnt, if "
-        + "that is larger), without those that are read-only or dropping. Absent before the first complete list, and "
-        + "once it is stale.";
+    private const string DiskSource = "/disk/list. Absent until all disks were listed, and once that list is stale.";
 
-    private const string Source = "/volume/list: code_mode, health_score (−k: k units cannot be written).";
+    private const string Source = "/volume/list: code_mode, health_score.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -27,9 +23,10 @@ internal static class VolumeScanFamilies
             "clustermgr_volumes_degraded",
             "code_mode missing",
             "Volumes with units on unavailable disks, by code mode and number of such units.",
-            "/volume/unit/list of the disks that are broken, being repaired, lost or on a blobnode that is out. "
-                + "A site's own code mode is shown as its number, and one that was not read as unknown. While the "
-                + "units cannot be counted: the health scores of the last scan, or absent.",
+            "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. code_mode "
+                + "is a number for a mode that your site has defined, and unknown if the exporter has not read the "
+                + "volume's mode. If the units cannot be listed, the values come from the last volume scan. Absent "
+                + "if there is no such scan either.",
             analysis =>
                 GetDegraded(analysis)
                     .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
@@ -41,8 +38,9 @@ internal static class VolumeScanFamilies
             "clustermgr_worst_volume_units_left",
             "kind",
             "Units that the worst volume can still lose before data is lost; -1 if it has lost more.",
-            "kind is exact, or bound where too many disks are unavailable to read their units. Absent while no volume "
-                + "has lost a unit, and while the risk is unknown.",
+            "kind is exact if the exporter has counted the units. It is bound if so many disks are "
+                + "unavailable that the exporter assumes the worst case instead. Absent while no volume has lost a "
+                + "unit, and while the risk is unknown.",
             analysis =>
                 analysis.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
                     ? [worst]
@@ -54,8 +52,8 @@ internal static class VolumeScanFamilies
             "code_mode of left",
             "Volumes by the number of units that they can still lose before data is lost (of=data) or writes stop "
                 + "(of=writes).",
-            $"{Source} left=-1: it may have happened already. "
-                + $"Absent for code modes that the exporter does not know. {Absent}",
+            $"{Source} With left=-1, data may already be lost, or writes may already have stopped. Absent for "
+                + $"code modes that the exporter does not know. {Absent}",
             analysis => GetCounts(analysis).GroupBy(count => count.Key.Mode),
             (lines, mode) =>
             {
@@ -69,7 +67,8 @@ internal static class VolumeScanFamilies
         PerCluster(
             "clustermgr_volumes_unknown_code_mode",
             "Volumes whose code mode the exporter does not know.",
-            $"{Source} Sites define code modes from 240 on themselves. {Absent}",
+            $"{Source} These are usually modes that your site has defined, which have numbers from 240 on. "
+                + $"{Absent}",
             analysis => analysis.Snapshot.VolumeScan?.Unknown
         ),
         PerCluster(
@@ -89,22 +88,23 @@ internal static class VolumeScanFamilies
         ),
         PerCluster(
             "clustermgr_hosts_short_of_chunks",
-            "Blobnodes that have less than a tenth of the median of free chunks.",
-            $"{DiskSource} 0 if the median is below ten.",
+            "Blobnodes that are nearly full: they have less than a tenth of the free chunks of the median "
+                + "blobnode.",
+            $"{DiskSource} The value is 0 if the median blobnode has fewer than ten free chunks.",
             analysis =>
                 analysis.Snapshot.HostChunks is { Median: not null } chunks ? chunks.Sparse.Length : (double?)null
         ),
         PerCluster(
             "clustermgr_host_chunks_free_median",
-            "Median of the free chunks of a blobnode, on writable disks.",
+            "Free chunks of the median blobnode, counting only its writable disks.",
             DiskSource,
             analysis => analysis.Snapshot.HostChunks?.Median
         ),
         Each(
             "clustermgr_host_chunks_free",
             "idc host",
-            "Free chunks of a blobnode that has less than a tenth of the median.",
-            $"{DiskSource} The 64 with the fewest; absent for all others.",
+            "Free chunks of each blobnode that clustermgr_hosts_short_of_chunks counts.",
+            $"{DiskSource} Only the 64 blobnodes with the fewest free chunks have a series.",
             analysis => analysis.Snapshot.HostChunks?.Sparse.Take(Thresholds.MaxSparseHosts) ?? [],
             (lines, host) => lines.Add(host.Free, host.Idc, host.Host)
         ),
@@ -112,7 +112,8 @@ internal static class VolumeScanFamilies
             "clustermgr_disk_chunks_used_ratio",
             "idc of",
             "Share of used chunks of the emptiest, the median and the fullest disk of an IDC.",
-            $"{DiskSource} To a thousandth. With read-only disks. Far apart: the disks are out of balance.",
+            $"{DiskSource} The values are rounded to 0.001, and include read-only disks. If the three values "
+                + "are far apart, the disks need balancing.",
             analysis => analysis.Snapshot.HostChunks?.Balances ?? [],
             (lines, idc) =>
             {
@@ -125,7 +126,7 @@ internal static class VolumeScanFamilies
             "clustermgr_chunks_usable",
             "idc",
             "Free chunks that a repair can use: on normal, writable disks of live hosts.",
-            $"{DiskSource} A unit is repaired within its IDC.",
+            $"{DiskSource} A repair can use only the chunks in the IDC of the failed disk.",
             analysis => analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.Usable, reserve.Idc)
         ),
@@ -133,27 +134,28 @@ internal static class VolumeScanFamilies
             "clustermgr_chunks_used",
             "idc",
             "Used chunks on normal disks of live hosts.",
-            "/disk/list of normal disks, every five minutes. Absent while all disks are normal: then it is "
-                + "clustermgr_chunks minus clustermgr_chunks_free.",
+            "/disk/list of normal disks, every five minutes. Absent while all disks are normal. In that "
+                + "case, use clustermgr_chunks minus clustermgr_chunks_free.",
             analysis => analysis.Snapshot.Disks.Disks.IsEmpty ? [] : analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.Used, reserve.Idc)
         ),
         Each(
             "clustermgr_hosts_spare",
             "idc",
-            "Live blobnodes with a free chunk, minus the units that a stripe has in the IDC.",
-            $"{DiskSource} At 0, one failed host stops all writes where host_aware is on. "
-                + "By the enabled code mode with "
-                + "the most units. Absent where clients write with fewer hosts, so without host_aware.",
+            "Blobnodes that the IDC can lose before it has too few for a new volume.",
+            $"{DiskSource} With clustermgr's setting host_aware, each unit of a volume needs its own live "
+                + "blobnode with a free chunk. The exporter assumes the enabled code mode with the most units. At "
+                + "0, one more failed host stops all writes. Absent if clients can write with fewer hosts than "
+                + "units, because host_aware must then be off.",
             analysis => DiskFacts.GetSpareHosts(analysis.Storage),
             (lines, spare) => lines.Add(spare.Hosts, spare.Idc)
         ),
         Each(
             "clustermgr_largest_host_chunks",
             "idc",
-            "Chunks, used or usable, of the largest blobnode.",
-            $"{DiskSource} If clustermgr_chunks_usable is less, the IDC cannot repair the loss of this host. Absent "
-                + "in an IDC of one host.",
+            "Used plus usable chunks of the largest blobnode in the IDC.",
+            $"{DiskSource} If clustermgr_chunks_usable is below this value, the data of this host would not "
+                + "fit on the others. Absent if the IDC has only one host.",
             analysis => analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.LargestHost, reserve.Idc)
         ),
