@@ -3,6 +3,7 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis;
@@ -38,6 +39,13 @@ public sealed record ClusterMemory
 
     /// <summary>Whether such a check opens pages without their delays, because its rules show only pages.</summary>
     public bool PagesAtOnce { get; init; }
+
+    internal bool HaveRequestsKeptFailing =>
+        IsOneOffCheck
+        || Paging.Timers.Any(timer =>
+            timer.Trigger == PageTrigger.RequestsFail
+            || (timer.Trigger == PageTrigger.AccessDown && Paging.IsOpen(timer.Key))
+        );
 
     /// <summary>The requests through all measured access services.</summary>
     public TrafficWindow Requests { get; init; } = TrafficWindow.None;

@@ -19,7 +19,12 @@ internal sealed class SourceFlags
             + "the alerts that it sends (default: the built-in rules). Example: --rules.file=clustermgr.rules.yaml"
     );
 
-    private readonly Option<string> _profile = CreateProfile();
+    private readonly Option<string> _profile = Flag.Word(
+        "--rules.profile=NAME",
+        "Built-in rules: compact for a new site (default: rules.profile of the file, else classic). "
+            + "Example: --rules.profile=compact",
+        ["classic", "compact"]
+    );
 
     private readonly Option<string[]> _url = Flag.Texts(
         "--clustermgr.url=URL",
@@ -101,6 +106,7 @@ internal sealed class SourceFlags
             option.Hidden |=
                 hidden || (isOneOff && option.Name is "--clustermgr.poll-interval" or "--clustermgr.discover-peers");
         }
+        _profile.Hidden = ofSite;
         if (ofSite)
         {
             _configFile.Hidden = _rules.Hidden = false;
@@ -152,7 +158,7 @@ internal sealed class SourceFlags
 
         var source = new UrlSource(urls, values.MachineName) { Settings = Settings(values) };
         var rules = values.Text(_rules);
-        var isCompact = values.Read<bool?>(_profile, RulesReader.ParseIsCompact);
+        var isCompact = ReadIsCompact(values);
         if (urls.Length > 0)
         {
             if (!_isOneOff && File.Exists(defaultFile))
@@ -230,11 +236,5 @@ internal sealed class SourceFlags
         return (key, Flag.Text($"{name}={value}", $"{description}. Example: {name}={example}"));
     }
 
-    public static Option<string> CreateProfile() =>
-        Flag.Word(
-            "--rules.profile=NAME",
-            "Built-in rules: compact for a new site (default: rules.profile of the file, else classic). "
-                + "Example: --rules.profile=compact",
-            ["classic", "compact"]
-        );
+    public bool? ReadIsCompact(FlagValues values) => values.Read<bool?>(_profile, RulesReader.ParseIsCompact);
 }

@@ -5,6 +5,7 @@ using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.RuleEngine.Templates;
+using ClustermgrExporter.Scraping;
 
 namespace ClustermgrExporter.Alerting;
 

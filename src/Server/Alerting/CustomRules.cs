@@ -4,6 +4,7 @@ using ClustermgrExporter.Classic;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.Scraping;
 using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Alerting;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Classic;
@@ -11,7 +9,7 @@ internal static class ClassicPages
     public const string Vote = "cluster_page:clustermgr_page:min";
 
     /// <summary>Whether the rule shows that its file has the classic pages.</summary>
-    public static bool IsOwnAlert(Rule rule) => rule.ShortName == "QuorumLost";
+    public static bool IsOwnAlert(Rule rule) => rule.Name == "ClustermgrQuorumLost";
 
     /// <summary>Whether the rule records a condition that no ticket reads.</summary>
     public static bool IsOwnRecord(Rule rule) =>
@@ -25,10 +23,4 @@ internal static class ClassicPages
 
     public static bool AreRoutedBy(string alertmanagerYaml) =>
         alertmanagerYaml.Contains("Outage", StringComparison.Ordinal);
-
-    /// <summary>An exporter without a profile cannot know the rules of Prometheus. So its own pages stand in for the
-    /// classic ones.</summary>
-    public static bool IsPaging(ClusterStatus status) =>
-        !status.Analysis.Paging.Open.IsEmpty
-        || status.Alerts.Any(alert => alert.IsFiring && alert.Traits.PagesWithoutPager);
 }

@@ -50,6 +50,8 @@ internal readonly record struct AlertCounts(int FiringPages, int PendingPages, i
             impact = Impact.LessRedundancy;
         }
         var rank = 1 + (int)Impact.None - (int)impact;
-        return verdict == VerdictKind.Healthy ? 0 : (1000 * rank) + (10 * FiringPages) + Pages + Tickets;
+        return verdict == VerdictKind.Healthy
+            ? 0
+            : (1000 * rank) + (10 * FiringPages) + Pages + Tickets + (worst is null ? 0 : 1);
     }
 }

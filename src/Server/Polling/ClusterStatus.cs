@@ -5,7 +5,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Classic;
 
 namespace ClustermgrExporter.Polling;
 
@@ -68,8 +67,11 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     public int Urgency => Counts.GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact, IsOver);
 
+    /// <summary>Without a profile, the rules of Prometheus are unknown, so the pages of the analysis decide.</summary>
     private bool IsPaging =>
-        Evaluated is { AreRulesBuiltIn: true } ? ClassicPages.IsPaging(this) : Counts.FiringPages > 0;
+        Evaluated is { AreRulesBuiltIn: true }
+            ? !Analysis.Paging.Open.IsEmpty || Alerts.Any(alert => alert.IsFiring && alert.Traits.PagesWithoutPager)
+            : Counts.FiringPages > 0;
 
     private bool IsEvaluated => Snapshot.PolledOnce && Evaluated is not null;
 

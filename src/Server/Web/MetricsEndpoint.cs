@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.IO.Pipelines;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Polling;
+using ClustermgrExporter.Scraping;
 using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Web;

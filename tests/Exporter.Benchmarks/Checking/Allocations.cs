@@ -5,6 +5,7 @@ using ClustermgrExporter.Benchmarks.Micro;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.Scraping;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Benchmarks.Checking;

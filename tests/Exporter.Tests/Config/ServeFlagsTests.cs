@@ -370,7 +370,7 @@ public sealed class ServeFlagsTests
     public void TheHelpOfEveryFlagHasAnExample()
     {
         var shown = new ServeFlags().All.Where(option => !option.Hidden).ToList();
-        Assert.Equal(33, shown.Count);
+        Assert.Equal(34, shown.Count);
         Assert.All(shown, option => Assert.Contains($"Example: ", option.Description, StringComparison.Ordinal));
         Assert.All(shown, option => Assert.Contains(option.Name, option.Description, StringComparison.Ordinal));
     }

@@ -40,7 +40,8 @@ internal sealed partial record DrawnThreshold(
     public bool BadAbove => Comparison().Match(ReadsAs ?? Words).Groups[1].Value.StartsWith('>');
 
     /// <summary>True if the rule's expression still contains <see cref="Words"/>.</summary>
-    public bool IsInRule() => Spaces().Replace(Rule.Text("expr"), " ").Contains(Words, StringComparison.Ordinal);
+    public bool IsInRule() =>
+        Spaces().Replace(Regex.Replace(Rule.Text("expr"), "#.*", ""), " ").Contains(Words, StringComparison.Ordinal);
 
     /// <summary>Red for pages, yellow for tickets.</summary>
     public string Colour => Rule.Map("labels").Text("severity") == "page" ? "red" : "yellow";

@@ -12,6 +12,8 @@ public sealed class LayeringTests
         "Discovery",
         "Documents",
         "Exposition",
+        "Classic",
+        "Scraping",
         "Telemetry",
         "Alerting",
         "Web",

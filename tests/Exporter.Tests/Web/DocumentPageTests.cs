@@ -39,7 +39,12 @@ public sealed class DocumentPageTests
             target =>
                 Assert.True(
                     ids.Contains(target[1..])
-                        || target.Split('.')[0] is "alerting" or "alerting-reference" or "operations" or "runbooks",
+                        || target.Split('.')[0]
+                            is "alerting"
+                                or "alerting-reference"
+                                or "alerting-classic"
+                                or "operations"
+                                or "runbooks",
                     target
                 )
         );

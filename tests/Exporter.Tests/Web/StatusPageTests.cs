@@ -275,7 +275,7 @@ public sealed partial class StatusPageTests
             Addresses().Matches(page),
             address =>
                 Assert.Matches(
-                    @"^(\./|\?|#|assets/|api/|runbooks|(alerting(-reference)?|metrics|operations)\.md)",
+                    @"^(\./|\?|#|assets/|api/|runbooks|(alerting(-reference|-classic)?|metrics|operations)\.md)",
                     address.Groups[1].Value
                 )
         );

@@ -153,18 +153,8 @@ internal static class ClientConditions
 
     /// <summary>The classic alerts have no delay for real requests, so their conditions wait for that of the
     /// page.</summary>
-    private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer)
-    {
-        var memory = analysis.Raft.Memory;
-        return answer is { Failing.IsEmpty: false }
-            && (
-                memory.IsOneOffCheck
-                || memory.Paging.Timers.Any(timer =>
-                    timer.Trigger == PageTrigger.RequestsFail
-                    || (timer.Trigger == PageTrigger.AccessDown && memory.Paging.IsOpen(timer.Key))
-                )
-            );
-    }
+    private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer) =>
+        answer is { Failing.IsEmpty: false } && analysis.Raft.Memory.HaveRequestsKeptFailing;
 
     private static IEnumerable<Condition> FindRejectionsBy(
         ClientAnalysis analysis,

@@ -1,6 +1,5 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Commands.Serve;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Logging;
 
 namespace ClustermgrExporter.Commands.Demo;
@@ -11,16 +10,15 @@ internal static class DemoCommand
     {
         var serve = new ServeFlags(isDemo: true);
         var simulation = new SimulationFlags(severalClusters: true);
-        var profile = SourceFlags.CreateProfile();
         return new CliCommand(
             "demo",
             "Run the exporter on simulated clusters that you can break.",
-            [.. serve.All, .. simulation.All, profile],
+            [.. serve.All, .. simulation.All],
             (values, session) =>
             {
                 var options = serve.Read(values);
                 var scenarios = simulation.Read(values);
-                var isCompact = values.Read<bool?>(profile, RulesReader.ParseIsCompact) ?? false;
+                var isCompact = serve.Source.ReadIsCompact(values) ?? false;
                 var warnings = values.Errors.Count > 0 ? [] : FlagValues.Take(values.Warnings);
                 return async ct =>
                 {

@@ -1,8 +1,9 @@
 using Clustermgr.Analysis;
 using ClustermgrExporter.Classic;
+using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Exposition.Families;
 
-namespace ClustermgrExporter.Exposition;
+namespace ClustermgrExporter.Scraping;
 
 /// <summary>The metric families of a cluster, in output order. The exporter's own families are in Telemetry.</summary>
 internal static class Catalogue

@@ -1,7 +1,8 @@
+using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Exposition.Families;
 using ClustermgrExporter.Polling;
 
-namespace ClustermgrExporter.Exposition;
+namespace ClustermgrExporter.Scraping;
 
 /// <summary>The body of a /metrics response. Samples of all clusters are grouped by metric family, as the exposition
 /// formats require. The exporter's own metrics come last.</summary>
