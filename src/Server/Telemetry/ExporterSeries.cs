@@ -89,15 +89,15 @@ internal static class ExporterSeries
         One(
             "clustermgr_exporter_dns_names_failing",
             "DNS names of members whose last lookup failed.",
-            "Their last known members are still polled. Absent if no member is configured by dns+http:// or "
-                + "dns+srv+http://.",
+            "The exporter keeps polling the addresses of the last successful lookup. Absent if no member is "
+                + "configured by dns+http:// or dns+srv+http://.",
             reading => reading.Config.NamesFailing
         ),
         One(
             "clustermgr_exporter_alerting_sends",
             "1 if this exporter sends alerts to Alertmanager itself, 0 if it stands by.",
-            "It stands by while a Prometheus scrapes it, unless when: always is set. Absent without alerting in its "
-                + "configuration.",
+            "The exporter stands by while a Prometheus scrapes it, unless you set `when: always`. Absent "
+                + "unless `alerting` is configured.",
             reading => reading.Alerting.Current?.Sends
         ),
         Many(
@@ -114,9 +114,9 @@ internal static class ExporterSeries
             "clustermgr_exporter_problem_info",
             "problem reason",
             "Each problem of the exporter itself that keeps it from monitoring, or from saving its state.",
-            "Always 1; absent if there is none. problem is storage (a file under --storage.path cannot be "
-                + "read, written or locked), probes (they fail on the exporter's side) or overload (its timers run "
-                + "late).",
+            "Always 1; absent if there is none. `problem` is `storage` (a file under --storage.path cannot "
+                + "be read, written or locked), `probes` (the exporter cannot send its probes) or `overload` (the "
+                + "exporter is short of CPU).",
             reading =>
                 reading.Problems.Select(problem => new Line(true, problem.Problem, Incident.Shorten(problem.Reason)))
         ),
@@ -131,7 +131,7 @@ internal static class ExporterSeries
             "clustermgr_exporter_notifications_total",
             "alertmanager outcome",
             "Alerts sent to an Alertmanager, by outcome.",
-            "Each resend counts. Absent until it first occurs.",
+            "Each resend counts. Absent while the count is 0.",
             reading =>
                 reading.Alerting.Sent.Select(sent => new Line(sent.Value, sent.Key.Alertmanager, sent.Key.Outcome))
         ),
@@ -139,14 +139,14 @@ internal static class ExporterSeries
             "clustermgr_exporter_notifications_dropped_total",
             "alertmanager",
             "Alerts that an Alertmanager rejected permanently.",
-            "Absent until it first occurs.",
+            "Absent while the count is 0.",
             reading => reading.Alerting.Dropped.Select(dropped => new Line(dropped.Value, dropped.Key))
         ),
         Many(
             "clustermgr_exporter_notification_queue_length",
             "alertmanager",
             "Alerts that an Alertmanager has yet to receive.",
-            "Absent without alerting in its configuration.",
+            "Absent unless `alerting` is configured.",
             reading => reading.Alerting.Waiting.Select(queue => new Line(queue.Value, queue.Key))
         ),
         One(
@@ -204,7 +204,7 @@ internal static class ExporterSeries
         "clustermgr_request_duration_seconds",
         "endpoint outcome",
         "Duration of requests to members, over all clusters, by outcome.",
-        "Each pair of endpoint and outcome is absent until it first occurs. Its _count is the number of such requests.",
+        "A series is absent until the first request with its labels.",
         MetricType.Histogram
     );
 
@@ -212,9 +212,9 @@ internal static class ExporterSeries
         "http_request_duration_seconds",
         "code endpoint",
         "Duration of requests to this exporter.",
-        "endpoint names the requested web page. It is login for requests that were refused with 401 or "
-            + "429, and other for all remaining requests. Scrapes are not included: Prometheus has "
-            + "scrape_duration_seconds. Each pair is absent until it first occurs.",
+        "`endpoint` names the requested web page. Requests that were refused with 401 or 429 count as "
+            + "`login`, and requests for any other path as `other`. Scrapes are not included: Prometheus has "
+            + "scrape_duration_seconds. A series is absent until the first request with its labels.",
         MetricType.Histogram
     );
 

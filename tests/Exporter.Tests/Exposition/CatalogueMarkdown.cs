@@ -29,6 +29,7 @@ internal static class CatalogueMarkdown
             | chunk | The space for one unit on a disk. |
             | code mode | The layout of a volume: EC6P6 has six data units and six parity units. |
             | expired, dropped | An expired disk sends no heartbeat. A dropped disk was emptied on purpose. |
+            | task switch | A setting in clustermgr that turns one background task on or off. |
             | canary | The exporter's optional test, which writes and reads a small blob. |
             | condition | One symptom that the exporter looks for. An incident joins the conditions of one cause. |
 
@@ -56,10 +57,14 @@ internal static class CatalogueMarkdown
             var unit = family.Unit == "" ? "" : $", {family.Unit}";
             to.Write(
                 $"| {family.Name} | {family.TypeName}{unit} | {string.Join(", ", family.Labels)} | "
-                    + $"{Cell(family.Help)} | {Cell(family.Notes)} |\n"
+                    + $"{Cell(family.Help)} | {MarkCode(Cell(family.Notes))} |\n"
             );
         }
     }
+
+    /// <summary>Puts paths, flags and names with an underscore into backticks.</summary>
+    private static string MarkCode(string text) =>
+        Regex.Replace(text, @"(?<=^|[ (])(/|--|[\w.]*(_|\[\]))[\w./?=\[\]-]*\w", "`$0`");
 
     /// <summary>Escapes "|", which would end the Markdown table cell.</summary>
     private static string Cell(string text) => text.Replace("|", "\\|", StringComparison.Ordinal);

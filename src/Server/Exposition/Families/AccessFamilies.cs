@@ -14,9 +14,9 @@ internal static class AccessFamilies
             "clustermgr_client_requests_total",
             "operation result",
             "Writes and reads of clients since the exporter started, by result.",
-            "/metrics of the access services. Requests that end with 4xx are left out. result is succeeded, "
-                + "failed or cut_short. cut_short is a read that ended early without a sign of a fault, such as a "
-                + "canceled download. Absent while no access service is measured.",
+            "/metrics of the access services. Requests that end with 4xx are left out. `result` is "
+                + "`succeeded`, `failed` or cut_short. cut_short is a read that ended early without a sign of a "
+                + "fault, such as a canceled download. Absent while no access service is measured.",
             (lines, analysis) =>
             {
                 if (analysis.Clients.Requests.Measured.IsEmpty)
@@ -35,7 +35,10 @@ internal static class AccessFamilies
             "clustermgr_access_state_info",
             "host state",
             "Each access service that is not healthy, at most 64.",
-            "state is failing, down, unmeasured, load_balancer, unusable, shared or other_cluster. Absent if there is none.",
+            "`state` is `failing` (its requests fail), `down`, `unmeasured` (not read yet), load_balancer "
+                + "(several processes answer), `unusable` (its request counters are incomplete), `shared` (it also "
+                + "serves other clusters) or other_cluster (it does not serve this cluster). Absent if there is "
+                + "none.",
             analysis =>
                 analysis
                     .Snapshot.Access.All.Select(access =>

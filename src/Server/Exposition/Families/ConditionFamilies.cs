@@ -34,8 +34,8 @@ internal static class ConditionFamilies
                 "clustermgr_condition_info",
                 $"cluster {Labels} title text",
                 "Description of a condition that holds.",
-                "Absent while no condition holds. If the exporter can no longer tell, the last text stays, and "
-                    + "says when the condition was last seen.",
+                "Absent while no condition holds. If the condition can no longer be checked, the series stays, "
+                    + "and its text says when the condition was last seen.",
                 MetricType.Gauge
             ),
             (lines, scraped) =>
@@ -64,16 +64,16 @@ internal static class ConditionFamilies
         Lines(
             "clustermgr_command_info",
             "program flags",
-            "The program name and the flags that the commands in this cluster's alerts use.",
-            "In Kubernetes, program begins with kubectl exec. Always present.",
+            "The program and the flags from which alerts build the commands that they suggest.",
+            "In Kubernetes, `program` begins with `kubectl exec`. Always present.",
             (lines, analysis) => lines.Add(true, CommandText.Call, analysis.Snapshot.Settings.CommandFlags)
         ),
         Each(
             "clustermgr_condition_impact",
             "condition",
             "The impact of the incident that a condition belongs to, as in clustermgr_incident.",
-            "The value is 2 if the condition belongs to no incident. Absent once the condition is known to "
-                + "be over.",
+            "The value is 2 (degraded) if the condition belongs to no incident. Absent once the condition is "
+                + "known to be over.",
             analysis =>
                 analysis
                     .Whole.Diagnosis.Holding.Concat(
@@ -89,9 +89,10 @@ internal static class ConditionFamilies
         Each(
             "clustermgr_incident",
             "cause harm title",
-            "Each current incident. The value is its impact from 1 to 6, which the label harm gives as a word.",
-            "6: data is at risk, 5: no client can write or read, 4: some cannot, 3: clients are at risk, 2: "
-                + "degraded, 1: no client impact. Absent while nothing is wrong.",
+            "Each current incident. The value is its impact, from 1 (none) to 6 (the worst).",
+            "The label `harm` names the impact. 6: data is at risk, 5: no client can write or read, 4: some "
+                + "cannot, 3: clients are at risk, 2: degraded, 1: no client impact. Absent while nothing is "
+                + "wrong.",
             analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
             (lines, incident) =>
                 lines.Add(

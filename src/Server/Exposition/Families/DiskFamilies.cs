@@ -71,7 +71,7 @@ internal static class DiskFamilies
             "state",
             "Blobnode disks by their measured health: hung, corrupt, slow, ok or unmeasured.",
             "/stat and /metrics of each blobnode. Failed disks are in clustermgr_disks. Absent until all "
-                + "disks were listed. The states hung, corrupt and slow have no series while their count is 0.",
+                + "disks were listed. The states `hung`, `corrupt` and `slow` are never reported as 0.",
             analysis =>
                 analysis
                     .Storage.Health.Unhealthy.Select(disk => disk.Health)
@@ -95,8 +95,9 @@ internal static class DiskFamilies
             "clustermgr_shardnode_disk_info",
             "disk_id host path idc state",
             "Each broken disk of a shardnode, at most 200 per cluster.",
-            "/shardnode/disk/list. Needs the master branch of CubeFS. Never use this disk_id in a command "
-                + "about blobnodes: there, the same number is another disk. Absent if there is none.",
+            "/shardnode/disk/list. Needs the master branch of CubeFS. Shardnodes and blobnodes number their "
+                + "disks separately, so never use this disk_id in a command about a blobnode. Absent if there is "
+                + "none.",
             analysis => analysis.Snapshot.BrokenShardnodeDisks,
             (lines, disk) => lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, "broken")
         ),
@@ -104,10 +105,10 @@ internal static class DiskFamilies
             "clustermgr_repair_target_hosts",
             "disk_id idc",
             "Hosts that are sure to be available as a target for the repair of this disk.",
-            "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. It subtracts "
-                + "the hosts that a volume already uses there, because they cannot take a second unit. At 0, the "
-                + "repair can be blocked although chunks are free. Absent whenever clustermgr_hosts_spare is "
-                + "absent.",
+            "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. A host cannot "
+                + "hold two units of one volume, so the exporter subtracts the number of hosts that each volume "
+                + "occupies in that IDC. At 0, the repair can be blocked although chunks are free. Absent whenever "
+                + "clustermgr_hosts_spare is absent.",
             analysis => DiskFacts.GetRepairTargets(analysis.Storage),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),
@@ -115,8 +116,8 @@ internal static class DiskFamilies
             "clustermgr_disk_job_info",
             "disk_id volume stage target_disk target_host",
             "Up to 5 waiting jobs of a stalled repair or drop, each with its volume and its target disk.",
-            "/kv/list. target_disk is 0 until clustermgr has chosen one. Absent while the repair or drop "
-                + "makes progress.",
+            "/kv/list. target_disk is 0 until clustermgr has chosen a target. Absent while the repair or "
+                + "drop makes progress.",
             analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, disk) =>
             {
@@ -128,8 +129,8 @@ internal static class DiskFamilies
         ),
         PerCluster(
             "clustermgr_disk_info_truncated",
-            "1 if clustermgr_disk_info is incomplete: too many disks are not normal.",
-            $"Also 1 if a list could not be read to its end. {Absent}",
+            "1 if clustermgr_disk_info is incomplete, because there are more than 500 such disks.",
+            $"The value is also 1 if the exporter could read only a part of clustermgr's disk list. {Absent}",
             analysis => analysis.Snapshot.Disks is { ReadAt: not null } disks ? disks.Truncated : (bool?)null
         ),
     ];

@@ -23,10 +23,10 @@ internal static class PageFamilies
             "clustermgr_page",
             Labels,
             "1 if this exporter wants the page to fire, 0 if it sees that there is no such fault.",
-            "Absent while the exporter cannot tell, and while a fault waits for its delay. subject names "
-                + "what is faulty, such as a disk or a member. A 0 with an empty subject clears all subjects that "
-                + "have no series of their own. A page names up to 20 subjects, and reports any further ones "
-                + "together, under the subject others.",
+            "Absent while the exporter cannot tell, and while a fault waits for its delay. `subject` names "
+                + "what is faulty, such as a disk or a member. A 0 with an empty `subject` resolves this page for "
+                + "every subject that is not reported separately. A page names up to 20 subjects, and reports any "
+                + "further ones together, under the subject `others`.",
             (lines, analysis) =>
             {
                 foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
@@ -48,8 +48,8 @@ internal static class PageFamilies
                 "clustermgr_page_info",
                 $"cluster {Labels} scope title advice command",
                 "The texts of an open page.",
-                "While clients fail or soon will, scope says how far the fault reaches: cluster, local (one "
-                    + "process) or disk. Otherwise scope is empty. Absent while no page is open.",
+                "While clients fail or soon will, `scope` says how far the fault reaches: `cluster`, `local` "
+                    + "(one process) or `disk`. Otherwise `scope` is empty. Absent while no page is open.",
                 MetricType.Gauge
             ),
             (lines, analysis) =>
@@ -85,7 +85,7 @@ internal static class PageFamilies
             "clustermgr_ticket",
             "cluster ticket subject host disk_id title advice",
             "1 for a ticket that is firing in this exporter, 0 for one that is pending.",
-            "ticket is the name of the ticket, such as MemberDown. title and advice are empty until it "
+            "`ticket` is its name, such as MemberDown. `title` and `advice` are empty until the ticket "
                 + "fires, and are then refreshed every 5 minutes. Absent while no ticket is pending or firing."
         ),
         (lines, tickets) =>

@@ -58,8 +58,8 @@ internal static class QuorumFamilies
             "clustermgr_leader_unlisted_info",
             "host",
             "The leader that the members report, if the exporter's configuration does not list it.",
-            "leader_host. Absent if the leader is listed, if the exporter polls only one member, and while a listed "
-                + "member has never answered.",
+            "leader_host. Absent if the configuration lists the leader, or only one member. Also absent "
+                + "until every configured member has answered once.",
             (lines, analysis) =>
             {
                 if (analysis.Raft.FindUnlistedLeader() is { } leader)
@@ -81,9 +81,9 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_can_write",
             "1 if clients can write to the cluster, 0.5 if only some writes succeed, 0 if none do.",
-            "The canary and the requests of clients decide this. Without them, the exporter infers it from "
-                + "the members and the proxies. Absent while it cannot tell, and if the exporter polls only one "
-                + "member.",
+            "The value comes from the canary and from the requests of real clients. If neither is "
+                + "configured, the value is inferred from the health of members and proxies. Absent while the "
+                + "answer is unknown, and if the exporter polls only one member.",
             analysis =>
                 analysis.Snapshot.Settings.Sidecar
                     ? default
@@ -99,12 +99,12 @@ internal static class QuorumFamilies
             "clustermgr_client_write_obstacle_info",
             "member kind idc",
             "Why this member tells access services that the cluster is not writable.",
-            "kind is no_quorum (no leader is elected), cut_off (the member is partitioned from the other "
-                + "members), removed (the leader does not list it), hosts (an IDC has fewer live hosts than a "
-                + "volume needs), space (the disks are full), read_only_disks (all disks are read-only), volumes "
-                + "(no volume can be allocated, and disks have expired), no_volume (all volumes are locked, or "
-                + "none exists), or read_only. Each IDC that lacks hosts or disks has its own series. Absent while "
-                + "clients can write.",
+            "`kind` is no_quorum (no leader is elected), cut_off (the member is partitioned from the other "
+                + "members), `removed` (the leader does not list it), `hosts` (an IDC has fewer live hosts than a "
+                + "volume needs), `space` (the disks are full), read_only_disks (all disks are read-only), "
+                + "`volumes` (no volume can be allocated, and disks have expired), no_volume (all volumes are "
+                + "locked, or none exists), or read_only. Each IDC that lacks hosts or disks has its own series. "
+                + "Absent while clients can write.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) =>
             {

@@ -15,8 +15,7 @@ internal static class RaftFamilies
             "clustermgr_raft_state",
             "member state",
             "1 for the raft state that the member is in, 0 for the other states.",
-            "raft_status.raft_state. The states candidate, pre_candidate and unknown have a series only "
-                + "while the member is in them.",
+            "raft_status.raft_state. The states `candidate`, pre_candidate and `unknown` are never reported as 0.",
             (lines, member, stat) =>
             {
                 var state = LabelNames.ToLabel(stat.Raft.State);
@@ -94,7 +93,7 @@ internal static class RaftFamilies
         ),
         PerStat(
             "clustermgr_read_only",
-            "1 if the member's own configuration makes it read-only. Members can differ.",
+            "1 if the member's own configuration makes it read-only. Each member has its own setting.",
             "read_only.",
             stat => stat.ReadOnly
         ),

@@ -9,8 +9,7 @@ internal static class SchedulerFamilies
 {
     private const string Absent = "Absent until a scheduler has answered, and once its answer is stale.";
 
-    private const string DiskSource =
-        "/volume/unit/list. A job moves one unit. Absent once the disk is repaired or dropped.";
+    private const string DiskSource = "/volume/unit/list. Absent once the disk is repaired or dropped.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -38,16 +37,17 @@ internal static class SchedulerFamilies
         Lines(
             "clustermgr_task_migration_jobs",
             "task state",
-            "Jobs of all disks that are broken, repairing or dropping: state is total or done.",
-            "The sums of clustermgr_disk_migration_jobs. Both fall to 0 when the last disk is done. Absent before "
-                + "the first complete list of disks and once it is stale.",
+            "Units to move off all disks that are being repaired or dropped: the total, and how many are done.",
+            "The sums of clustermgr_disk_migration_jobs. Both `total` and `done` return to 0 when the last "
+                + "disk is empty. Absent before the first complete list of disks and once it is stale.",
             WriteMigrations
         ),
         Each(
             "clustermgr_disk_migration_jobs",
             "disk_id task state",
-            "Jobs of one disk that is broken, repairing or dropping: state is total or done.",
-            $"{DiskSource} The total is the number of jobs when this exporter first read them.",
+            "Units to move off this disk for its repair or drop: the total, and how many are done.",
+            $"{DiskSource} `total` is the number of units that were left when this exporter first saw the "
+                + "repair or drop.",
             analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, disk) =>
             {
@@ -67,24 +67,26 @@ internal static class SchedulerFamilies
         ),
         PerCluster(
             "clustermgr_scheduler_leader_up",
-            "1 if the leading scheduler answers, 0 if only others answer.",
-            "/stats of each scheduler, /stats/leader. No other scheduler takes over from the leading one. Absent if "
-                + "none answers.",
+            "1 if the leading scheduler answers, 0 if only the other schedulers answer.",
+            "/stats of each scheduler, /stats/leader. If the leading scheduler fails, no other scheduler "
+                + "takes over. Absent if no scheduler answers.",
             analysis => analysis.Snapshot.Scheduler.LeaderAnswers
         ),
         Each(
             "clustermgr_task_errors_total",
             "task",
             "Errors of a background task, summed over all schedulers.",
-            "/stats: total_err_cnt of shard_repair and blob_delete. Each scheduler counts from its own start. "
+            "/stats: total_err_cnt of shard_repair and blob_delete. A scheduler resets its count when it "
+                + "restarts. "
                 + Absent,
             GetTasks,
             (lines, task) => lines.Add(task.Errors, task.Task)
         ),
         PerCluster(
             "clustermgr_lost_blob_errors_total",
-            "Shard repairs that found too few shards to rebuild a blob, summed over all schedulers.",
-            $"/stats: \"shard may be lost\" in err_stats of shard_repair. Each retry of a blob counts. {Absent}",
+            "Repairs that found too few intact pieces to rebuild a blob, summed over all schedulers.",
+            "/stats: \"shard may be lost\" in err_stats of shard_repair. The scheduler retries a lost blob, "
+                + $"and each attempt counts again. {Absent}",
             analysis => GetTasks(analysis).Max(task => task.LostBlobErrors)
         ),
     ];

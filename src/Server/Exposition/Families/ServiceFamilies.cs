@@ -37,8 +37,8 @@ internal static class ServiceFamilies
             "service idc state",
             "Registered blobnodes, proxies and schedulers by their state, from heartbeat and probe.",
             "state is healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, "
-                + "unverified, unknown, retired, starting or foreign; see alerting-reference.md. Absent for a "
-                + "state that no process is in; only healthy is also reported as 0.",
+                + "unverified, unknown, retired, starting or foreign; see alerting-reference.md. Absent while no "
+                + "process is in a state, except for the state `healthy`.",
             analysis => analysis.Services.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
             (lines, hosts) =>
             {
@@ -63,7 +63,7 @@ internal static class ServiceFamilies
             "clustermgr_host_state_info",
             "service idc host state",
             "Each blobnode, proxy and scheduler that is not healthy, at most 64 per service.",
-            "Absent for the states healthy, unknown and retired.",
+            "Absent for the states `healthy`, `unknown` and `retired`.",
             analysis =>
                 analysis
                     .Services.Hosts.Unhealthy.Where(host => host.Liveness is not (Liveness.Unknown or Liveness.Retired))

@@ -15,10 +15,11 @@ internal static class SpaceFamilies
         Each(
             "clustermgr_space_capacity_bytes",
             "node_type",
-            "User data that the disks can hold; for blobnodes, the raw space without parity.",
-            "total_space. For blobnodes, it is multiplied by the share of data units in the code mode with "
-                + "the most units: by half for EC6P6. clustermgr computes the writable space in the same way. "
-                + $"Absent for blobnodes while the code modes are unknown. {Absent}",
+            "How much user data the disks can hold, after subtracting the space for parity.",
+            "total_space. With EC6P6, half of the units are parity, so the capacity is half of the raw "
+                + "space. If several code modes are enabled, the mode with the most units counts. clustermgr "
+                + "computes the writable space in the same way. Absent for blobnodes while the code modes are "
+                + $"unknown. {Absent}",
             GetNodeTypes,
             (lines, analysis, node) =>
                 lines.Add(
@@ -57,11 +58,11 @@ internal static class SpaceFamilies
         Each(
             "clustermgr_disks",
             "node_type idc state",
-            "Disks by state. A disk can count in several states: available includes the expired disks.",
+            "Disks by state. The states overlap: an expired disk also counts as available.",
             "disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, dropping, dropped. "
-                + "The state silent counts the disks that send no heartbeat. It usually equals expired. But a "
-                + "member that has just started reports no expired disks, so the exporter also counts the disks of "
-                + $"offline blobnodes, and takes the larger number. {Absent}",
+                + "To count the disks that send no heartbeat, use the state `silent`. The state `expired` is too "
+                + "low after clustermgr has restarted. So `silent` is the larger of two numbers: the expired "
+                + $"disks, and the disks of offline blobnodes. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {

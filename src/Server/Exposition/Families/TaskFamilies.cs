@@ -16,12 +16,13 @@ internal static class TaskFamilies
             "clustermgr_task_switch",
             "task state",
             "1 for the state that the task's switch is in, 0 for the other states.",
-            "/config/get. The value true enables a task, and the values false and Disable disable it. CubeFS "
-                + "ignores any other value, and the misspelled key vol_inspect: their state is ineffective. The "
-                + "states ineffective and unset have a series only while the switch is in them. A switch that "
-                + "could not be read has only the state unknown. Absent for an unset switch that your version of "
-                + "CubeFS does not use, such as shard_disk_repair up to v3.5.3. The exporter reads each switch "
-                + "every task_interval, or every five minutes while its task runs in a healthy cluster.",
+            "/config/get. A switch is `enabled` if it is set to `true`, and `disabled` if it is set to "
+                + "`false` or `Disable`. CubeFS ignores any other value, so the state is then `ineffective`. The "
+                + "key vol_inspect, a misspelling of volume_inspect, is always `ineffective`. The states "
+                + "`ineffective` and `unset` are never reported as 0. If the exporter cannot read a switch, it "
+                + "reports only the state `unknown`. Absent for an unset switch that your version of CubeFS does "
+                + "not use, such as shard_disk_repair up to v3.5.3. The exporter reads each switch every "
+                + "task_interval, or every five minutes while its task runs in a healthy cluster.",
             analysis => TaskSwitches.GetPresent(analysis.Snapshot),
             (lines, record) =>
             {

@@ -23,10 +23,11 @@ internal static class VolumeScanFamilies
             "clustermgr_volumes_degraded",
             "code_mode missing",
             "Volumes with units on unavailable disks, by code mode and number of such units.",
-            "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. code_mode "
-                + "is a number for a mode that your site has defined, and unknown if the exporter has not read the "
-                + "volume's mode. If the units cannot be listed, the values come from the last volume scan. Absent "
-                + "if there is no such scan either.",
+            "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. The label "
+                + "`missing` is the number of unavailable units. A code mode that your site has defined appears as "
+                + "a number. code_mode is `unknown` if the exporter has not read it. If the units cannot be "
+                + "listed, the values come from the last volume scan. Absent if neither the units nor a scan are "
+                + "available.",
             analysis =>
                 GetDegraded(analysis)
                     .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
@@ -37,10 +38,10 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_worst_volume_units_left",
             "kind",
-            "Units that the worst volume can still lose before data is lost; -1 if it has lost more.",
-            "kind is exact if the exporter has counted the units. It is bound if so many disks are "
-                + "unavailable that the exporter assumes the worst case instead. Absent while no volume has lost a "
-                + "unit, and while the risk is unknown.",
+            "Units that the worst volume can still lose without losing data. -1 if it has already lost too many.",
+            "`kind` is `exact` if the exporter has counted the lost units. If too many disks are unavailable "
+                + "for counting, the value is a worst-case estimate, and `kind` is `bound`. Absent while no volume "
+                + "has lost a unit, and while the risk is unknown.",
             analysis =>
                 analysis.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
                     ? [worst]
@@ -50,10 +51,10 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_volumes_tolerance",
             "code_mode of left",
-            "Volumes by the number of units that they can still lose before data is lost (of=data) or writes stop "
-                + "(of=writes).",
-            $"{Source} With left=-1, data may already be lost, or writes may already have stopped. Absent for "
-                + $"code modes that the exporter does not know. {Absent}",
+            "Number of volumes, by how many more units they can lose.",
+            $"{Source} The label `left` is that number of units. The label `of` says what is lost beyond it: "
+                + "`data`, or the ability to take `writes`. If `left` is -1, the volume is already beyond that "
+                + $"limit. Absent for code modes that the exporter does not know. {Absent}",
             analysis => GetCounts(analysis).GroupBy(count => count.Key.Mode),
             (lines, mode) =>
             {
@@ -82,7 +83,7 @@ internal static class VolumeScanFamilies
         ),
         PerCluster(
             "clustermgr_volume_scan_duration_seconds",
-            "Duration of the last complete scan of the volumes, including pauses.",
+            "How long the last scan of all volumes took, including the waits between its requests.",
             Absent,
             analysis => analysis.Snapshot.VolumeScan is { } scan ? (scan.At - scan.BeganAt).TotalSeconds : (double?)null
         ),
@@ -144,9 +145,9 @@ internal static class VolumeScanFamilies
             "idc",
             "Blobnodes that the IDC can lose before it has too few for a new volume.",
             $"{DiskSource} With clustermgr's setting host_aware, each unit of a volume needs its own live "
-                + "blobnode with a free chunk. The exporter assumes the enabled code mode with the most units. At "
-                + "0, one more failed host stops all writes. Absent if clients can write with fewer hosts than "
-                + "units, because host_aware must then be off.",
+                + "blobnode with a free chunk. If several code modes are enabled, the value is for the mode with "
+                + "the most units. At 0, one more failed host stops all writes. Absent if host_aware is off. The "
+                + "exporter infers that setting when writes succeed although there are fewer hosts than units.",
             analysis => DiskFacts.GetSpareHosts(analysis.Storage),
             (lines, spare) => lines.Add(spare.Hosts, spare.Idc)
         ),
