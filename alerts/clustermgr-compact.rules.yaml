@@ -221,17 +221,18 @@ groups:
   # so that a page is recorded before its first vote can vanish. It forgets a page if it has not run for an hour.
   - record: cubefs_cluster_page:clustermgr_page:min
     expr: |
-      # Exporters vote on a page that is firing, or was recorded as open.
-      min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
-        label_replace(last_over_time(clustermgr_page[70s]), "cubefs_cluster", "$1", "cluster", "(.+)"))
-        and on (cubefs_cluster, page, subject) (
-          last_over_time(ALERTS{page!=""}[2m]) or last_over_time(cubefs_cluster_page:clustermgr_page:min[1h]) == 1)
+      min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(
+        # Exporters vote on a page that is firing, or was recorded as open.
+        last_over_time(clustermgr_page[70s]) and on (cluster, page, subject) label_replace(
+          max by (cubefs_cluster, page, subject) (
+            last_over_time(ALERTS{page!=""}[2m]) or last_over_time(cubefs_cluster_page:clustermgr_page:min[1h]) == 1),
+          "cluster", "$1", "cubefs_cluster", "(.+)"),
+        "cubefs_cluster", "$1", "cluster", "(.+)"))
       # Nobody votes on its subject, and an exporter rules out all pages of its kind: it ends.
-      or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
-        last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)
-        and on (cubefs_cluster, exported_cluster, page)
-          label_replace(last_over_time(clustermgr_page{subject=""}[70s]) == 0,
-            "cubefs_cluster", "$1", "cluster", "(.+)")
+      or 0 * min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
+        label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
+          last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1, "cluster", "$1", "cubefs_cluster", "(.+)")
+        and on (cluster, exported_cluster, page) last_over_time(clustermgr_page{subject=""}[70s]) == 0)
       # Its cluster was retired, removed or simulated, and is no longer scraped: it ends.
       or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
         last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)
