@@ -282,6 +282,13 @@ describe("rules", () => {
     assert.deepEqual([sending.rules, sending.rules_file], [undefined, "clustermgr.rules.yaml"]);
   });
 
+  test("a change that would keep the exporter from starting is rejected", () => {
+    const changing = (set) => ({ rules: { profile: "compact", set } });
+    assertRejected(changing({ MemberDown: { severity: "critical" } }), /all tickets have the severity/);
+    assertRejected(changing({ WritableSpaceRunway: { days: 9999 } }), /must be a number/);
+    assertRejected({ rules: { profile: "classic" }, config: { rules: { profile: "compact" } } }, /may only repeat/);
+  });
+
   test("the exporter knows a renamed page severity", () => {
     const config = parse(exporterFiles(render({ rules: { severity: { page: "p1" } } }))["exporter.yaml"])[0];
     assert.ok(config.page_severities.includes("p1"));

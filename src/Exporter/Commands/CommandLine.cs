@@ -32,8 +32,8 @@ internal static class CommandLine
             Prometheus exporter for the CubeFS blobstore clustermgr.
 
             Try it without a cluster:  clustermgr-exporter demo
-            As a sidecar:              clustermgr-exporter --clustermgr.url=http://127.0.0.1:9998
-            Many clusters:             clustermgr-exporter --config.file=exporter.yaml
+            Set it up:                 clustermgr-exporter init 10.0.0.1:9998
+            Run it:                    clustermgr-exporter --config.file=exporter.yaml
             Show what is wrong now:    clustermgr-exporter status --config.file=exporter.yaml
             Change a cluster:          clustermgr-exporter disk | task | member | leader
 

@@ -236,7 +236,7 @@ internal static partial class CustomRules
     private static void WarnAboutSeverities(AlertRules rules, ExporterConfig config, ConfigProblems problems)
     {
         var other = rules
-            .All.Where(rule => rule.IsAlert && rule.LabelTemplates.IsEmpty)
+            .All.Where(rule => rule.IsAlert && !Rule.IsTemplate(rule.Severity))
             .Select(rule => rule.Severity)
             .Distinct()
             .Where(severity => !NonPagingSeverities.Contains(severity) && !config.PageSeverities.Contains(severity))

@@ -40,7 +40,13 @@ internal static class DirectRules
         var pages =
             from rule in config.RuleSettings.IsCompact ? rules.All : []
             where Enum.TryParse<PageKind>(rule.ShortName, out _) && config.PageSeverities.Contains(rule.Severity)
-            select new Alert(rule.ShortName, Severity.Page, "", "") { SeverityLabel = rule.Severity };
+            select new Alert(rule.ShortName, Severity.Page, "", "")
+            {
+                SeverityLabel = rule.Severity,
+                Labels = rule
+                    .Labels.ToImmutableSortedDictionary(StringComparer.Ordinal)
+                    .SetItem("alertname", rule.Name),
+            };
         return rules with
         {
             PageSeverities = config.PageSeverities,

@@ -50,7 +50,7 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// this is a cluster-wide placeholder of the same kind.</summary>
     public Condition? Condition { get; private init; }
 
-    /// <summary>The open page that this alert delivers; null for other alerts.</summary>
+    /// <summary>The page that this alert delivers; null for other alerts.</summary>
     public Page? Page { get; private init; }
 
     public Incident? Incident { get; private init; }
@@ -95,7 +95,11 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
         var condition =
             analysis.Diagnosis.Holding.FirstOrDefault(held => held.Kind.Name == name && held.Subject == subject)
             ?? Kind?.No;
-        var page = key is null ? null : analysis.Paging.Open.FirstOrDefault(open => open.Key == key);
+        var page = key is null
+            ? null
+            : analysis
+                .Paging.Open.Concat(analysis.Paging.Pending.Select(pending => pending.Page))
+                .FirstOrDefault(one => one.Key == key);
         return this with
         {
             Condition = condition,

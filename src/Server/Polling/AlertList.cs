@@ -1,5 +1,6 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
 
 namespace ClustermgrExporter.Polling;
 
@@ -29,35 +30,42 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
                 .Select(alert => alert.Link(analysis)),
         ];
 
-    private IEnumerable<Alert> ListPendingPages(ClusterAnalysis analysis)
+    /// <summary>A page that has just opened is also pending, until the rules have run again.</summary>
+    public IEnumerable<Alert> ListPendingPages(ClusterAnalysis analysis)
     {
         if (PagesWithoutFor.IsEmpty || IsOneOffCheck)
         {
             return [];
         }
-        var (now, settings) = (analysis.Snapshot.WallClockAt, analysis.Snapshot.Settings.Paging);
-        // The page about clients has no fixed time, because the page of a cause may postpone it.
-        var pending =
-            from timer in analysis.Paging.Timers
-            where
-                timer.Away == TimeSpan.Zero
-                && !timer.Key.IsAboutImpact
-                && !Alerts.Any(alert => alert.PageKey == timer.Key)
-            let left = settings.GetDelay(timer.Trigger) - timer.Held
-            where left > TimeSpan.Zero || analysis.Paging.IsOpen(timer.Key)
-            join page in PagesWithoutFor on $"{timer.Key.Kind}" equals page.Name
-            let text = $"This pages if the fault lasts{(timer.Key.Subject.Length > 0 ? ": " : "")}{timer.Key.Subject}."
-            orderby left
-            select page with
+        var (snapshot, paging) = (analysis.Snapshot, analysis.Paging);
+        var isCausePending = paging.Pending.Any(one => one.Page is { Key.IsAboutImpact: false, Scope: not null });
+        return from pending in paging
+                .Open.Where(page => page.HasVote)
+                .Select(page => new PendingPage(page, default))
+                .Concat(paging.Pending)
+            let key = pending.Page.Key
+            where !(key.IsAboutImpact && isCausePending) && !Alerts.Any(alert => alert.PageKey == key)
+            join rule in PagesWithoutFor on $"{key.Kind}" equals rule.Name
+            select rule with
             {
-                Subject = timer.Key.Subject,
-                Key = $"{timer.Key}",
-                Sentence = text,
-                Summary = text,
-                Kind = ConditionKind.Find(timer.Trigger.Key),
-                Since = now - timer.Held,
-                FiresAt = now + left,
+                Subject = key.Subject,
+                Key = $"{key}",
+                Sentence = $"{pending.Page.Title}.",
+                Summary = pending.Page.Title,
+                Labels = rule.Labels.SetItems(GetLabels(snapshot.Cluster, key).Where(label => label.Value.Length > 0)),
+                Since = snapshot.ToWallClock(pending.Page.Since),
+                FiresAt = snapshot.WallClockAt + pending.Left,
             };
-        return pending.DistinctBy(alert => alert.Key);
     }
+
+    private static Dictionary<string, string> GetLabels(string cluster, PageKey key) =>
+        new()
+        {
+            ["cluster"] = cluster,
+            ["cubefs_cluster"] = cluster,
+            ["page"] = LabelNames.ToLabel(key.Kind),
+            ["subject"] = key.Subject,
+            ["host"] = key.Host,
+            ["disk_id"] = key.Disk,
+        };
 }

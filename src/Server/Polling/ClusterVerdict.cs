@@ -23,9 +23,8 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Unknown, worst ?? UiMessages.Undetermined(reason));
         }
-        var isPageDue =
-            status.Evaluated is { IsCompactProfile: true } && worst is not null && !analysis.Paging.Timers.IsEmpty;
-        if (alerts.IsEmpty && !isPageDue && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
+        var isUrgent = status is { Evaluated.IsCompactProfile: true, Incidents: [{ IsUrgent: true }, ..] };
+        if (alerts.IsEmpty && !isUrgent && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
             // A pending alert is a finding, also for the exit code of status, however long it still waits.
             return status.Alerts is { IsEmpty: false, Length: var distant }

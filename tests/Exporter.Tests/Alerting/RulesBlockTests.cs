@@ -13,6 +13,21 @@ public sealed class RulesBlockTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Fact]
+    public void AMisspelledSeverityOfAPageCausesAWarning() =>
+        Assert.Contains(
+            "critcal",
+            Assert.Single(Load("rules: { profile: compact, set: { QuorumDown: { severity: critcal } } }").Warnings),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void ASelectorReachesEveryQueryForTheTextOfAnAlert() =>
+        Assert.DoesNotMatch(
+            """clustermgr_(ticket|page_info)\{(?![^}]*job=)""",
+            CommandOutput.Run("rules", "--profile=compact", "--selector=job=\"a\"").Output
+        );
+
     [Theory]
     [InlineData("kill 3")]
     [InlineData("kill 2 3")]
@@ -69,6 +84,7 @@ public sealed class RulesBlockTests : IDisposable
 
         var page = Assert.Single(status.Alerts, alert => alert.IsPage);
         Assert.Equal((name, isFiring), (page.Name, page.IsFiring));
+        Assert.Equal($"Clustermgr{name}", page.SentLabels["alertname"]);
         Assert.Same(status.Incidents[0], page.Incident);
     }
 
@@ -76,6 +92,8 @@ public sealed class RulesBlockTests : IDisposable
     [InlineData("kill 2 3", "QuorumDown")]
     [InlineData("kill 3", "MemberFault")]
     [InlineData("host 1 off", "")]
+    [InlineData("disk 5 broken", "DiskBroken")]
+    [InlineData("disk 5 repairing", "")]
     public void AOneOffCheckNamesThePageThatThePagerWillShow(string fault, string page)
     {
         var fixture = new StatusCliFixture { Rules = new(IsCompact: true, []) };
@@ -92,7 +110,10 @@ public sealed class RulesBlockTests : IDisposable
             page,
             string.Join(' ', report.Status.Alerts.Where(alert => alert.IsPage).Select(alert => alert.Name))
         );
-        Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
+        Assert.Equal(
+            page.Length > 0 ? ExitCodes.Findings : ExitCodes.Done,
+            new ExitRule(Severity.Page).GetCode(report)
+        );
     }
 
     [Fact]

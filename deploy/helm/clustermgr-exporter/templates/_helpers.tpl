@@ -77,9 +77,12 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- $rules := include "clustermgr-exporter.rules" . }}
 {{- $builtIn := "files/clustermgr.rules.yaml" }}
 {{- $tickets := include "clustermgr-exporter.ticketChanges" . | fromYaml }}
+{{- if and $config.rules (not (deepEqual $config.rules (dict "profile" .Values.rules.profile))) }}
+  {{- fail "config.rules may only repeat rules.profile: put your changes under rules, so that Prometheus gets them too" }}
+{{- end }}
 {{- /* The block renames the tickets that the exporter sends itself, so such a release must ask for it. */}}
 {{- if and (eq .Values.rules.profile "compact") (or $tickets $config.rules (not $config.alerting)) }}
-  {{- $_ := set $config "rules" (merge (dict "profile" "compact") $tickets ($config.rules | default dict)) }}
+  {{- $_ := set $config "rules" (merge (dict "profile" "compact") $tickets) }}
   {{- $builtIn = "files/clustermgr-compact.rules.yaml" }}
 {{- end }}
 {{- if ne $rules (.Files.Get $builtIn | fromYaml | toYaml) }}

@@ -8,7 +8,15 @@
 {{- end }}
 {{- $changes := deepCopy .Values.rules }}
 {{- $tickets := include "clustermgr-exporter.ticketChanges" . | fromYaml }}
-{{- range $name, $_ := $tickets.set }}{{ $_ := unset $changes.set $name }}{{ end }}
+{{- /* The changes of a ticket are checked on its classic rule, which is not part of the result. */}}
+{{- $alerts := dict }}
+{{- range $name, $keys := $tickets.set }}
+  {{- if $keys.severity }}{{ fail (printf "rules.set.%s.severity: all tickets have the severity of the alert Ticket" $name) }}{{ end }}
+  {{- $short := trimPrefix "Clustermgr" $name }}
+  {{- range $file.groups }}
+    {{- range .rules }}{{ if eq (print .alert) (print "Clustermgr" $short) }}{{ $_ := set $alerts $short . }}{{ end }}{{ end }}
+  {{- end }}
+{{- end }}
 {{- range $tickets.drop }}{{ $_ := set $changes "drop" (without $changes.drop .) }}{{ end }}
 {{- if eq $changes.profile "compact" }}
   {{- $watchdog := last (last $file.groups).rules }}
@@ -24,7 +32,6 @@
   {{- $alertLabels = merge $alertLabels (dict "namespace" (include "clustermgr-exporter.namespace" .)) }}
 {{- end }}
 
-{{- $alerts := dict }}
 {{- range $file.groups }}
   {{- range $rule := .rules }}
     {{- $_ := set $rule "expr" (include "clustermgr-exporter.renamePages" (list $ $rule.expr)) }}
@@ -100,7 +107,7 @@
   {{- end }}
   {{- range .Values.rules.drop }}
     {{- if has (trimPrefix "Clustermgr" .) $names }}
-      {{- $_ := set $changes "drop" (append ($changes.drop | default list) .) }}
+      {{- $_ := set $changes "drop" (append ($changes.drop | default list) (trimPrefix "Clustermgr" .) | uniq) }}
     {{- end }}
   {{- end }}
 {{- end }}

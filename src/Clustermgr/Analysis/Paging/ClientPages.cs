@@ -58,7 +58,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         verdict.FailsNow && (verdict.IsLasting || (verdict.Fails && analysis.Memory.PagesAtOnce))
             ? Create(PageTrigger.RequestsFail, PageKey.Measured, needs) with
             {
-                MayOpen = verdict.ExceedsBurst(before.ExplainedUntil),
+                MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),
             }
             : null;
 

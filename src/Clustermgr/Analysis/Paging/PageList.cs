@@ -26,5 +26,10 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
 
     internal bool IsImpactOpen => Open.Any(page => page.Key.IsAboutImpact);
 
-    public bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
+    internal bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
+
+    /// <summary>The pages that will open if their fault lasts, except for a postponed one.</summary>
+    public ImmutableArray<PendingPage> Pending { get; internal init; } = [];
 }
+
+public sealed record PendingPage(Page Page, TimeSpan Left);

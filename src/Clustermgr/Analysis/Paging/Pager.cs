@@ -30,23 +30,23 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
             .ToList();
         var faults = candidates.ToLookup(candidate => candidate.Key);
         List<Page> pages = [.. before.Open.Select(page => Advance(page, [.. faults[page.Key]]))];
-        List<PageKey> pending = [];
-
+        List<PendingPage> pending = [];
         // The causes come first, so that they can still postpone the page about the impact.
         foreach (var fault in faults.Where(same => !before.IsOpen(same.Key)).OrderBy(same => same.Key.IsAboutImpact))
         {
             var isPostponed = fault.Key.IsAboutImpact && pages.Exists(Postpones);
-            var skipsDelay = analysis.Memory.PagesAtOnce && !isPostponed;
-            if (
-                fault.FirstOrDefault(one => skipsDelay || (one.MayOpen && GetAge(one) >= GetDelay(one, isPostponed))) is
-                { } due
-            )
+            if (fault.Where(one => one.MayOpen).MinBy(one => GetTimeLeft(one, isPostponed)) is not { } next)
             {
-                pages.Add(Advance(Open(fault.Key), [due, .. fault]));
+                continue;
             }
-            else
+            var left = GetTimeLeft(next, isPostponed);
+            if (left == TimeSpan.Zero)
             {
-                pending.Add(fault.Key);
+                pages.Add(Advance(Open(fault.Key), [next, .. fault]));
+            }
+            else if (!isPostponed)
+            {
+                pending.Add(new(Describe(Open(fault.Key), [next]) with { Since = _now - GetAge(next) }, left));
             }
         }
 
@@ -56,10 +56,14 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         var list = new PageList([.. pages.Except(over).OrderBy(page => page.Key.Kind)], [.. AdvanceTimers(candidates)])
         {
             At = _now,
+            Pending = [.. pending],
             Resolved = [.. before.Resolved.Where(page => _now - page.GoneSince <= page.HoldDown + FlapWindow), .. over],
             QuorumVoteFrom = before.QuorumVoteFrom ?? FindFirstQuorumVote(),
         };
-        return list with { Clear = [.. FindClear(list, pending)] };
+        return list with
+        {
+            Clear = [.. FindClear(list, [.. faults.Select(fault => fault.Key).Where(key => !list.IsOpen(key))])],
+        };
     }
 
     /// <summary>The transition function of one open page.</summary>
@@ -113,6 +117,11 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         page is { Scope: not null, Key.IsAboutImpact: false }
         && _now - page.Since < Postponement
         && !(page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && analysis.Clients.FailsElsewhere);
+
+    private TimeSpan GetTimeLeft(PageCandidate fault, bool isPostponed) =>
+        analysis.Memory.PagesAtOnce && !isPostponed
+            ? default
+            : Max(GetDelay(fault, isPostponed) - GetAge(fault), default);
 
     private TimeSpan GetDelay(PageCandidate fault, bool isPostponed)
     {

@@ -168,7 +168,7 @@ internal static class RulesCommand
     {
         var loaded = values.Given(file) is { } path ? ConfigLoader.Load(path.Text, values.Environment) : null;
         values.Errors.AddRange(loaded?.Errors ?? []);
-        if (loaded?.Config?.Rules is { } own)
+        if (loaded?.Config is { Rules: { } own, RuleSettings.IsCompact: false })
         {
             values.Errors.Add($"{loaded.File} has a rules_file; load {own.Path} in Prometheus, or remove that key");
         }

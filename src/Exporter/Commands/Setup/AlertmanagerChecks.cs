@@ -20,7 +20,8 @@ internal static class AlertmanagerChecks
     private static readonly Check ClassicWithoutRoutes = Check.Warn(
         "profile",
         "the exporter sends the classic alerts, and this Alertmanager lacks their routes and inhibitions",
-        "set rules: { profile: compact } in the exporter's configuration; its pages have severity=\"critical\""
+        "set rules: { profile: compact } in the exporter's configuration; its pages have severity=\"critical\". "
+            + "It sends no Watchdog: first give a dead man's switch alerting.heartbeat_url"
     );
 
     public static async Task<List<Check>> RunAsync(

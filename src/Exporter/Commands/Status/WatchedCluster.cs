@@ -16,7 +16,7 @@ internal sealed class WatchedCluster(ApiClusterResponse page, ReportDocument doc
     public VerdictKind Kind =>
         IsPageFiring is true ? VerdictKind.Findings : Enum.Parse<VerdictKind>(page.Facts.Verdict, ignoreCase: true);
 
-    /// <summary>Only the cluster's own list has the pages that wait for their delay in the analysis.</summary>
+    /// <summary>The cluster's report can have a new page seconds before the list of all alerts.</summary>
     public AlertCounts Counts
     {
         get

@@ -180,6 +180,6 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
 
     /// <summary>Matches the PromQL string that a Go template passes to <c>query</c>, directly or through
     /// printf.</summary>
-    [GeneratedRegex("""(?<=(query|:= printf) ")(\\.|[^"\\])*|(?<=printf ")(\\.|[^"\\])*(?="[^|}]*\| query)""")]
+    [GeneratedRegex("""(?<=(query|:= printf)\s+")(\\.|[^"\\])*|(?<=printf\s+")(\\.|[^"\\])*(?="[^|}]*\| query)""")]
     private static partial Regex TemplateQuery();
 }

@@ -46,7 +46,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
             .Select(alert => alert.ToMessage())
             .Concat(
                 Alerts
-                    .Where(alert => alert is { Offered: true, State: not AlertState.Pending })
+                    .Where(alert => Sent.IsEmpty && alert is { Offered: true, State: not AlertState.Pending })
                     .Select(alert => (Alert: alert, Labels: AlertDispatcher.GetLabels(alert.Labels, config)))
                     .Where(saved => saved.Labels is not null)
                     .Select(saved => new AlertMessage(
