@@ -452,8 +452,8 @@ groups:
     annotations:
       runbook_url: '{{ or $externalLabels.docs_url
         (query "clustermgr:url or on () vector(0)" | first | label "url") }}/runbooks.md#clustermgrconfignotloaded'
-      dashboard_url: &exporter_page '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-exporter{{ else }}
-        {{- with query "clustermgr:url == 1" }}{{ . | first | label "url" }}/{{ end }}{{ end }}'
+      dashboard_url: &exporter_page '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-exporter{{ else }}{{
+        with query "clustermgr:url == 1" }}{{ . | first | label "url" }}/{{ end }}{{ end }}'
       summary: 'an exporter refused its new configuration'
       description: 'The previous configuration is still in effect.
         The log and --config.check show every error with its line.'

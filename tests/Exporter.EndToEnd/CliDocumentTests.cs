@@ -98,7 +98,7 @@ public sealed class CliDocumentTests
             Ct
         );
         Assert.Equal((0, ""), (exit, error));
-        Assert.Contains("accepted the alert\nClustermgrTest fires until ", output, StringComparison.Ordinal);
+        Assert.Contains("accepted the alert\nClustermgrTest fires with severity=", output, StringComparison.Ordinal);
     }
 
     /// <summary>The example lines of one command in docs/cli.md, without trailing comments and pipes.</summary>

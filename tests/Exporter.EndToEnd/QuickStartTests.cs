@@ -110,7 +110,7 @@ public sealed class QuickStartTests
         var alert = Assert.Single(page.Alerts);
         Assert.Equal(("TestPage", "critical"), (alert.Name, alert.Labels["severity"]));
         Assert.EndsWith("#clustermgrtestpage", alert.Annotations["runbook_url"], StringComparison.Ordinal);
-        Assert.Contains($"\"{alert.Annotations["summary"]}\", from the receiver all", trace, StringComparison.Ordinal);
+        Assert.Contains($"should show \"{alert.Annotations["summary"]}\"", trace, StringComparison.Ordinal);
         using var browser = new HttpClient();
         foreach (var link in (string[])["runbook_url", "dashboard_url"])
         {

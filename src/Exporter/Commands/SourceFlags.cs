@@ -21,8 +21,8 @@ internal sealed class SourceFlags
 
     private readonly Option<string> _profile = Flag.Word(
         "--rules.profile=NAME",
-        "Built-in rules: compact for a new site (default: rules.profile of the file, else classic). "
-            + "Example: --rules.profile=compact",
+        "Which built-in alert rules to use: compact (recommended) or classic. It overrides rules.profile "
+            + "in the configuration (default: classic). Example: --rules.profile=compact",
         ["classic", "compact"]
     );
 

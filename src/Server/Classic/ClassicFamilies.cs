@@ -15,7 +15,7 @@ internal static class ClassicFamilies
             new Family(
                 "clustermgr_condition_command_info",
                 "cluster condition idc text",
-                "The command that a classic page suggests for a condition, without the flag --cluster.",
+                "The command that the classic alert rules suggest for a condition. Add --cluster to run it.",
                 "Absent if no command would help.",
                 MetricType.Gauge
             ),

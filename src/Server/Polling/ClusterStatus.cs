@@ -106,7 +106,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
         && alert.IncidentTitle == incident.Title
             ? Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? ""
         : alert.Page is { } page && page.Title == alert.Incident?.Title
-            ? (page.Key.Subject.Length > 0 ? $"{page.Key.Subject}." : "")
+            ? $"{(page.Key.Subject.Length > 0 ? page.Key.Subject : page.Title)}."
         : alert.Page is { } other && alert.Incident is not null ? $"{other.Title}."
         : alert.Sentence;
 }

@@ -21,6 +21,7 @@ internal static class CatalogueMarkdown
             |---|---|
             | member, peer | A clustermgr process. The leader calls the members its peers. |
             | voter, learner | A member that counts for the quorum, and one that only copies the log. |
+            | forwarded | While a member installs a raft snapshot, it passes all requests on to the leader. |
             | blobnode, shardnode | A server that stores data, and one that stores the metadata of blobs. |
             | access service | The service that clients send their writes and reads to. |
             | proxy, scheduler | The services that allocate volumes, and that run background tasks such as repairs. |
@@ -34,10 +35,10 @@ internal static class CatalogueMarkdown
             | condition | One symptom that the exporter looks for. An incident joins the conditions of one cause. |
 
             The last column often begins with the source of the value: a path of CubeFS's API, or a field of `/stat`.
-            Fields are spelled as in CubeFS's master branch; up to v3.5.3, `raft_state` is `raftState`, for example. The
-            series about the chunks of hosts come from `/disk/list`, which the exporter reads every five minutes. They
-            count no free chunks on disks that are read-only or being dropped. If clustermgr may allocate more chunks
-            than a disk has (`oversold_free_chunk_cnt`), they count that larger number.
+            Fields are spelled as in CubeFS's master branch; up to v3.5.3, `raft_state` is `raftState`, for example.
+            Where the source is `/disk/list`, free chunks are counted every five minutes, and only on disks that are
+            neither read-only nor being dropped. If clustermgr overcommits its disks (`oversold_free_chunk_cnt`), that
+            count includes the overcommitted chunks.
 
             The exporter writes integers exactly, but Prometheus rounds those above 2^53. Timestamps are Unix seconds.
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`

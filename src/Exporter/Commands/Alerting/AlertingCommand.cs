@@ -27,7 +27,7 @@ internal static class AlertingCommand
         // --keep has no effect. It is still accepted so that existing scripts keep working.
         var keep = new Option<bool>("--keep") { Hidden = true };
         var output = OutputFlag.Create();
-        return new Command("alerting", "Test the delivery of alerts, or print the notification template.")
+        return new Command("alerting", "Send an example alert, or print the notification template.")
         {
             new CliCommand(
                 "test",

@@ -18,7 +18,7 @@ namespace ClustermgrExporter.Commands.Rehearse;
 internal static class RehearseCommand
 {
     private const string Help = """
-        Simulate an incident to test your paging. No real cluster is contacted.
+        Show the alerts of a simulated incident. No real cluster is contacted.
 
         With --alertmanager.url it sends the alerts, with the label rehearsal="true", and resolves them at the end. Without
         it, it serves the metrics of the incident for your Prometheus. Either way it first prints which alerts will fire,

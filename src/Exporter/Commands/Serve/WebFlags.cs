@@ -35,7 +35,8 @@ internal sealed class WebFlags
 
     private readonly Option<string> _shardUrl = Flag.Text(
         "--web.shard-url=URL",
-        "URL of each shard, with {shard} for its number: any shard then shows the page of any cluster. Example: "
+        "URL template for the shards, where {shard} is the shard's number. With it, you can open the "
+            + "status page of any cluster on any shard. Example: "
             + "--web.shard-url=http://exporter-{shard}:19998/"
     );
 
@@ -46,8 +47,9 @@ internal sealed class WebFlags
 
     private readonly Option<string> _maxConnections = Flag.Text(
         "--web.max-connections=N",
-        "Maximum number of connections to this server, 1 to 65536; at the limit, the oldest is closed after its request "
-            + "(default: by the limit of file descriptors, at most 1024). Example: --web.max-connections=512"
+        "Maximum number of connections to this server, 1 to 65536. At the limit, the oldest connection "
+            + "is closed once its request ends (default: derived from ulimit -n, at most 1024). Example: "
+            + "--web.max-connections=512"
     );
 
     private readonly Option<bool> _systemdSocket = Flag.Switch(

@@ -17,8 +17,9 @@ internal static class ConditionFamilies
             "clustermgr_condition",
             Labels,
             "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
-            "With several exporters, take the minimum of their values. Most conditions have no series while "
-                + "their value would be 0. Absent until every member was polled.",
+            "A condition is usually left out while its value is 0. A few, such as quorum_lost, also report "
+                + "their 0, so that an exporter with a good view can overrule one that is cut off. Absent until "
+                + "every member was polled.",
             analysis =>
                 analysis.Diagnosis.Conditions.Where(condition =>
                     condition.State != ConditionState.No

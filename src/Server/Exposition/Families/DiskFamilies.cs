@@ -70,8 +70,9 @@ internal static class DiskFamilies
             "clustermgr_disks_by_health",
             "state",
             "Blobnode disks by their measured health: hung, corrupt, slow, ok or unmeasured.",
-            "/stat and /metrics of each blobnode. Failed disks are in clustermgr_disks. Absent until all "
-                + "disks were listed. The states `hung`, `corrupt` and `slow` are never reported as 0.",
+            "/stat and /metrics of each blobnode. Disks that clustermgr has marked as broken are counted in "
+                + "clustermgr_disks instead. Absent until all disks were listed. The states `hung`, `corrupt` and "
+                + "`slow` are left out while their value is 0.",
             analysis =>
                 analysis
                     .Storage.Health.Unhealthy.Select(disk => disk.Health)
@@ -106,9 +107,9 @@ internal static class DiskFamilies
             "disk_id idc",
             "Hosts that are sure to be available as a target for the repair of this disk.",
             "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. A host cannot "
-                + "hold two units of one volume, so the exporter subtracts the number of hosts that each volume "
-                + "occupies in that IDC. At 0, the repair can be blocked although chunks are free. Absent whenever "
-                + "clustermgr_hosts_spare is absent.",
+                + "hold two units of one volume, so the hosts of a volume's other units are subtracted. For "
+                + "example, 6 other hosts and 3 other units in the IDC leave 3 targets. At 0, the repair can be "
+                + "blocked although chunks are free. Absent whenever clustermgr_hosts_spare is absent.",
             analysis => DiskFacts.GetRepairTargets(analysis.Storage),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),

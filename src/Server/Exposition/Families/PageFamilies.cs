@@ -23,10 +23,11 @@ internal static class PageFamilies
             "clustermgr_page",
             Labels,
             "1 if this exporter wants the page to fire, 0 if it sees that there is no such fault.",
-            "Absent while the exporter cannot tell, and while a fault waits for its delay. `subject` names "
-                + "what is faulty, such as a disk or a member. A 0 with an empty `subject` resolves this page for "
-                + "every subject that is not reported separately. A page names up to 20 subjects, and reports any "
-                + "further ones together, under the subject `others`.",
+            "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to "
+                + "page. `subject` names what is faulty, such as a disk or a member. Healthy subjects usually have "
+                + "no series. Instead, one series with an empty `subject` and the value 0 stands for all of them. "
+                + "A page names up to 20 subjects, and reports any further ones together, under the subject "
+                + "`others`.",
             (lines, analysis) =>
             {
                 foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
@@ -47,7 +48,7 @@ internal static class PageFamilies
             new Family(
                 "clustermgr_page_info",
                 $"cluster {Labels} scope title advice command",
-                "The texts of an open page.",
+                "The title, the advice and the suggested command of each firing page.",
                 "While clients fail or soon will, `scope` says how far the fault reaches: `cluster`, `local` "
                     + "(one process) or `disk`. Otherwise `scope` is empty. Absent while no page is open.",
                 MetricType.Gauge

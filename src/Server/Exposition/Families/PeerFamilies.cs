@@ -72,7 +72,7 @@ internal static class PeerFamilies
             "clustermgr_raft_peer_state",
             "peer host state",
             "1 for the replication state that the peer is in, 0 for the other states.",
-            $"peers[].state. The state `unknown` is never reported as 0. {NoLeaderNorOwnRow}",
+            $"peers[].state. The state `unknown` is left out while its value is 0. {NoLeaderNorOwnRow}",
             GetFollowers,
             (lines, row) =>
             {

@@ -58,8 +58,8 @@ internal static class QuorumFamilies
             "clustermgr_leader_unlisted_info",
             "host",
             "The leader that the members report, if the exporter's configuration does not list it.",
-            "leader_host. Absent if the configuration lists the leader, or only one member. Also absent "
-                + "until every configured member has answered once.",
+            "leader_host. Absent if the leader is configured, or if only one member is configured. Also "
+                + "absent until every configured member has answered once.",
             (lines, analysis) =>
             {
                 if (analysis.Raft.FindUnlistedLeader() is { } leader)
@@ -121,9 +121,9 @@ internal static class QuorumFamilies
             "clustermgr_member_safe_to_restart",
             "member",
             "1 if a majority of healthy, caught-up voters remains without the member.",
-            "The value is 0 while no leader answers. Absent until a leader has listed the voters, and while "
-                + "the result depends on a voter that has never answered. The sidecar of a follower has this "
-                + "series only once it has found the other members.",
+            "The value is 0 while no leader answers. Absent until a leader has listed the voters. Also "
+                + "absent if the majority would need a voter that the exporter has never reached. The sidecar of a "
+                + "follower has this series only once it has found the other members.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Raft.SafeToRestart),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),

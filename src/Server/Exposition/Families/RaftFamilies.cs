@@ -15,7 +15,8 @@ internal static class RaftFamilies
             "clustermgr_raft_state",
             "member state",
             "1 for the raft state that the member is in, 0 for the other states.",
-            "raft_status.raft_state. The states `candidate`, pre_candidate and `unknown` are never reported as 0.",
+            "raft_status.raft_state. The states `candidate`, pre_candidate and `unknown` are left out while "
+                + "their value is 0.",
             (lines, member, stat) =>
             {
                 var state = LabelNames.ToLabel(stat.Raft.State);

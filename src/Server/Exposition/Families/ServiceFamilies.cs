@@ -36,9 +36,9 @@ internal static class ServiceFamilies
             "clustermgr_hosts",
             "service idc state",
             "Registered blobnodes, proxies and schedulers by their state, from heartbeat and probe.",
-            "state is healthy, running, disconnected, down, hung, host_down, not_accepting, disk_lost, slow, "
-                + "unverified, unknown, retired, starting or foreign; see alerting-reference.md. Absent while no "
-                + "process is in a state, except for the state `healthy`.",
+            "[The alerting reference](alerting-reference.md#the-state-of-a-process) explains each state, "
+                + "such as `healthy`, `down` and `hung`. Absent for each state whose count is 0, except for "
+                + "`healthy`.",
             analysis => analysis.Services.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
             (lines, hosts) =>
             {

@@ -60,9 +60,9 @@ internal static class SpaceFamilies
             "node_type idc state",
             "Disks by state. The states overlap: an expired disk also counts as available.",
             "disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, dropping, dropped. "
-                + "To count the disks that send no heartbeat, use the state `silent`. The state `expired` is too "
-                + "low after clustermgr has restarted. So `silent` is the larger of two numbers: the expired "
-                + $"disks, and the disks of offline blobnodes. {Absent}",
+                + "To count the disks that send no heartbeat, use the state `silent`. After a restart, clustermgr "
+                + "counts too few disks as `expired`. So `silent` is the larger of two numbers: the expired disks, "
+                + $"and the disks of offline blobnodes. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {

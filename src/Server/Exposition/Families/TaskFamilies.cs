@@ -19,10 +19,11 @@ internal static class TaskFamilies
             "/config/get. A switch is `enabled` if it is set to `true`, and `disabled` if it is set to "
                 + "`false` or `Disable`. CubeFS ignores any other value, so the state is then `ineffective`. The "
                 + "key vol_inspect, a misspelling of volume_inspect, is always `ineffective`. The states "
-                + "`ineffective` and `unset` are never reported as 0. If the exporter cannot read a switch, it "
-                + "reports only the state `unknown`. Absent for an unset switch that your version of CubeFS does "
-                + "not use, such as shard_disk_repair up to v3.5.3. The exporter reads each switch every "
-                + "task_interval, or every five minutes while its task runs in a healthy cluster.",
+                + "`ineffective` and `unset` are left out while their value is 0. If the exporter cannot read a "
+                + "switch, it reports only the state `unknown`. Absent for an unset switch that your version of "
+                + "CubeFS does not use, such as shard_disk_repair up to v3.5.3. The exporter reads each switch "
+                + "every task_interval. While the task runs and the cluster is healthy, the switch is read only "
+                + "every five minutes.",
             analysis => TaskSwitches.GetPresent(analysis.Snapshot),
             (lines, record) =>
             {

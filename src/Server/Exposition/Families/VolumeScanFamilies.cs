@@ -52,9 +52,10 @@ internal static class VolumeScanFamilies
             "clustermgr_volumes_tolerance",
             "code_mode of left",
             "Number of volumes, by how many more units they can lose.",
-            $"{Source} The label `left` is that number of units. The label `of` says what is lost beyond it: "
-                + "`data`, or the ability to take `writes`. If `left` is -1, the volume is already beyond that "
-                + $"limit. Absent for code modes that the exporter does not know. {Absent}",
+            $"{Source} The label `left` is that number of units. If the label `of` is `data`, losing more "
+                + "units loses data. If `of` is `writes`, losing more units stops writes. If `left` is -1, the "
+                + "volume is already beyond that limit. Absent for code modes that the exporter does not know. "
+                + $"{Absent}",
             analysis => GetCounts(analysis).GroupBy(count => count.Key.Mode),
             (lines, mode) =>
             {
@@ -147,7 +148,8 @@ internal static class VolumeScanFamilies
             $"{DiskSource} With clustermgr's setting host_aware, each unit of a volume needs its own live "
                 + "blobnode with a free chunk. If several code modes are enabled, the value is for the mode with "
                 + "the most units. At 0, one more failed host stops all writes. Absent if host_aware is off. The "
-                + "exporter infers that setting when writes succeed although there are fewer hosts than units.",
+                + "exporter assumes that host_aware is off if writes succeed although there are fewer hosts than "
+                + "units.",
             analysis => DiskFacts.GetSpareHosts(analysis.Storage),
             (lines, spare) => lines.Add(spare.Hosts, spare.Idc)
         ),
