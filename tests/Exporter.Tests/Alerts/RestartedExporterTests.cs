@@ -11,7 +11,6 @@ public sealed class RestartedExporterTests
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
         "a-host-is-dead-and-for-a-while-no-client-can-write",
-        "a-listed-access-service-dies",
         "a-partitioned-member-is-stopped-for-over-an-hour",
         "a-power-cut",
         "a-power-cut-beside-a-canary",
