@@ -17,6 +17,11 @@ case $kind in
 esac
 . tests/checks.sh
 
+# A minimal system lacks what the SDK needs to restore packages, and what the check of the formatting needs.
+if can_install; then
+  (install_programs openssl=openssl update-ca-certificates=ca-certificates git=git) || exit
+fi
+
 # Check formatting in the background: projects are built one at a time, which leaves a core free.
 start formatting check_format
 if [ "$kind" = quick ]; then
@@ -27,7 +32,7 @@ if [ "$kind" = quick ]; then
 else
   start build "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal
   check "programs that the tests use" install_or_skip promtool=prometheus amtool=prometheus-alertmanager chromium=chromium \
-    groff=groff-base curl=curl || finish
+    groff=groff-base curl=curl /bin/kill=procps || finish
   check "build, with warnings as errors" await build || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
   start Exporter.Tests run_long_tests -trait- Run=release
