@@ -75,7 +75,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
 
     private string JoinedWhere => string.Join(", ", Where);
 
-    /// <summary>Example: "no: too few live hosts in z1; access:9500 answers: HTTP 500: Unexpected Error".</summary>
+    /// <summary>Example: "no: too few live hosts in z1; requests to access:9500 fail (HTTP 500)".</summary>
     public string Describe() =>
         this switch
         {

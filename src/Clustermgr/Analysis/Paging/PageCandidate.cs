@@ -26,9 +26,6 @@ internal sealed record PageCandidate(
 
     public OutageScope? Scope { get; init; }
 
-    public static PageCandidate From(PageKey key, PageTrigger trigger, Condition condition, Incident? incident) =>
-        new(key, trigger, incident, condition.Kind) { Subject = condition.Subject, Sentences = condition.Sentences };
-
     public PageCandidate Waiting(TimeSpan delay) => delay > MinDelay ? this with { MinDelay = delay } : this;
 
     public PageCandidate Saying(params IEnumerable<string> sentences) => this with { Sentences = [.. sentences] };

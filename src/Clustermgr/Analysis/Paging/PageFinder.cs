@@ -7,14 +7,6 @@ namespace Clustermgr.Analysis.Paging;
 /// <summary>Decides which page each paging condition belongs to: a symptom takes the page of its cause.</summary>
 internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Incident> incidents, PageList before)
 {
-    /// <summary>Conditions that page by themselves, and the page that they take if no cause has one.</summary>
-    private static readonly (ConditionKind Condition, PageTrigger Trigger, PageKind Page, bool IsOutage)[] Symptoms =
-    [
-        .. from trigger in PageTrigger.All
-        where trigger.Page is not null
-        select (ConditionKind.Find(trigger.Key)!, trigger, trigger.Page!.Value, trigger.IsOutage),
-    ];
-
     /// <summary>How long DNS may go on listing a pod that was replaced.</summary>
     private static readonly TimeSpan DnsLag = TimeSpan.FromMinutes(1);
 
@@ -32,38 +24,21 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             .Select(WaitForOtherSidecars)
             .Concat(_clients.Find());
 
-    private IEnumerable<PageCandidate> FindSymptoms()
-    {
-        foreach (var (kind, trigger, page, isOutage) in Symptoms)
-        {
-            foreach (var condition in analysis.FindHolding(kind))
-            {
-                var incident = incidents.FirstOrDefault(incident => incident.Explains(condition));
-                var own = condition.Subject.Idc is { Length: > 0 } idc
-                    ? GetProxyKey(idc)
-                    : new(
-                        page,
-                        page == PageKind.QuorumDown ? ""
-                            : condition.Subject.Member is { Length: > 0 } member ? member
-                            : kind.Name
-                    );
-                var symptom = PageCandidate.From(own, trigger, condition, incident);
-                foreach (var candidate in Attribute(symptom).DefaultIfEmpty(symptom))
-                {
-                    yield return isOutage ? AsOutage(candidate) : candidate;
-                }
+    /// <summary>Conditions that page by themselves. A later, larger fault may explain such a condition too, but does
+    /// not end the page that it has opened.</summary>
+    private IEnumerable<PageCandidate> FindSymptoms() =>
+        from trigger in PageTrigger.All
+        where trigger.Page is not null
+        from symptom in _storage.Find(ConditionKind.Find(trigger.Key)!, trigger, subject => GetKey(trigger, subject))
+        from candidate in Attribute(symptom)
+            .DefaultIfEmpty(symptom)
+            .Concat(before.IsOpen(symptom.Key) ? [symptom with { MayOpen = false }] : [])
+        select trigger.IsOutage ? AsOutage(candidate) : candidate;
 
-                // A later, larger fault explains the condition too, but does not end its page.
-                if (before.IsOpen(own))
-                {
-                    yield return (isOutage ? AsOutage(symptom) : symptom) with
-                    {
-                        MayOpen = false,
-                    };
-                }
-            }
-        }
-    }
+    private PageKey GetKey(PageTrigger trigger, Subject subject) =>
+        subject.Idc.Length > 0 ? GetProxyKey(subject.Idc)
+        : trigger.Page == PageKind.QuorumDown ? new(PageKind.QuorumDown)
+        : new(trigger.Page!.Value, subject.Member.Length > 0 ? subject.Member : trigger.Key);
 
     /// <summary>A cause that fails clients pages under its own name.</summary>
     private IEnumerable<PageCandidate> FindCausesOfClients() =>

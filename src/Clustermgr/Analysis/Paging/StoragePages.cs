@@ -27,8 +27,8 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 
     public IEnumerable<PageCandidate> Find() =>
         [
-            .. Find(ConditionKind.VolumeAtRisk, PageTrigger.VolumeAtRisk, PageKind.DataAtRisk, _ => "volumes"),
-            .. Find(ConditionKind.DiskHung, PageTrigger.DiskHung, PageKind.DiskHung, _ => "")
+            .. Find(ConditionKind.VolumeAtRisk, PageTrigger.VolumeAtRisk, _ => new(PageKind.DataAtRisk, "volumes")),
+            .. Find(ConditionKind.DiskHung, PageTrigger.DiskHung, _ => new(PageKind.DiskHung))
                 .SelectMany(SplitByHungDisk),
             .. FindBrokenDisks(),
             .. FindLostDisksAtRisk(),
@@ -153,8 +153,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         var expired = Find(
                 ConditionKind.DisksSilent,
                 PageTrigger.ExpiredSurge,
-                PageKind.HostsDown,
-                subject => subject.Task == ServiceRecord.Blobnode ? subject.Idc : $"{subject.Task}s of {subject.Idc}"
+                of => new(PageKind.HostsDown, of.Task == ServiceRecord.Blobnode ? of.Idc : $"{of.Task}s of {of.Idc}")
             )
             .ToList();
         var broken = Snapshot
@@ -186,8 +185,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 ? Find(
                     ConditionKind.DiskBroken,
                     PageTrigger.BrokenInTwoIdcs,
-                    PageKind.DataAtRisk,
-                    _ => "disks of several IDCs"
+                    _ => new(PageKind.DataAtRisk, "disks of several IDCs")
                 )
                 : [],
         ];
@@ -220,23 +218,16 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         ];
 
         IEnumerable<PageCandidate> Block(ConditionKind kind, PageTrigger trigger, Func<Subject, string> name) =>
-            Find(kind, trigger, PageKind.RepairBlocked, name);
+            Find(kind, trigger, subject => new(PageKind.RepairBlocked, name(subject)));
     }
 
-    private IEnumerable<PageCandidate> Find(
-        ConditionKind kind,
-        PageTrigger trigger,
-        PageKind page,
-        Func<Subject, string> name
-    ) =>
-        analysis
-            .FindHolding(kind)
-            .Select(condition =>
-                PageCandidate.From(
-                    new(page, name(condition.Subject)),
-                    trigger,
-                    condition,
-                    incidents.FirstOrDefault(incident => incident.Explains(condition))
-                )
-            );
+    /// <summary>Returns a candidate for each subject of a condition that holds.</summary>
+    public IEnumerable<PageCandidate> Find(ConditionKind kind, PageTrigger trigger, Func<Subject, PageKey> getKey) =>
+        from condition in analysis.FindHolding(kind)
+        let incident = incidents.FirstOrDefault(found => found.Explains(condition))
+        select new PageCandidate(getKey(condition.Subject), trigger, incident, kind)
+        {
+            Subject = condition.Subject,
+            Sentences = condition.Sentences,
+        };
 }
