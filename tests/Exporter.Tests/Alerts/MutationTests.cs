@@ -39,7 +39,13 @@ public sealed class MutationTests(ITestOutputHelper output)
     public void IncidentsDetectMostMutationsOfTheCompactRules()
     {
         var all = Rules.Compact.WithoutTexts;
-        var mutants = all.All.SelectMany(Mutant.Of).DistinctBy(mutant => $"{mutant}").ToList();
+        // CompactFileTests checks that the other pages are copies of QuorumDown.
+        var copies = Enum.GetNames<PageKind>().Except([nameof(PageKind.QuorumDown)]);
+        var mutants = all
+            .All.Where(rule => !copies.Contains(rule.Name))
+            .SelectMany(Mutant.Of)
+            .DistinctBy(mutant => $"{mutant}")
+            .ToList();
 
         var left = mutants.GroupBy(mutant => mutant.Original).AsParallel().SelectMany(FindSurvivors).ToList();
 
@@ -57,9 +63,13 @@ public sealed class MutationTests(ITestOutputHelper output)
                     ? Matrix.CompactTimeline(incident).Alerts.Append(incident.JustBelow).Contains(same.Key.Name)
                     : Regex.IsMatch(incident.Name, "retired|watches|gone|space|full|demo|restarts")
             );
-            foreach (var incident in incidents.OrderBy(incident => (incident.Also is null, incident.Length)).Take(40))
+            var shortest = incidents.OrderBy(incident => (incident.Also is null, incident.Length)).Take(40);
+            foreach (
+                var input in RuleCaseTests
+                    .Inputs.Concat(shortest.Select(Matrix.Input))
+                    .TakeWhile(_ => survivors.Count > 0)
+            )
             {
-                var input = Matrix.Input(incident);
                 var right = $"{input.Evaluate(Parse(needed))}";
                 survivors = survivors.Where(mutant => $"{input.Evaluate(mutant.Value)}" == right).ToDictionary();
             }
