@@ -72,9 +72,9 @@ internal static class ConditionFamilies
         Each(
             "clustermgr_condition_impact",
             "condition",
-            "The impact of the incident that a condition belongs to, as in clustermgr_incident.",
-            "The value is 2 (degraded) if the condition belongs to no incident. Absent once the condition is "
-                + "known to be over.",
+            "How severe the incident of a condition is, from 1 (no impact) to 6 (data is at risk).",
+            "clustermgr_incident lists the steps of this scale. The value is 2 (degraded) if the condition "
+                + "belongs to no incident. Absent once the condition is known to be over.",
             analysis =>
                 analysis
                     .Whole.Diagnosis.Holding.Concat(

@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class DiskFamilies
 {
-    private const string Absent = "Absent until the list was read completely, and once it is stale.";
+    private const string Absent = "Absent before the list was first read, and when the list is stale.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -131,7 +131,7 @@ internal static class DiskFamilies
         PerCluster(
             "clustermgr_disk_info_truncated",
             "1 if clustermgr_disk_info is incomplete, because there are more than 500 such disks.",
-            $"The value is also 1 if the exporter could read only a part of clustermgr's disk list. {Absent}",
+            $"The value is also 1 if clustermgr's disk list was too long to read to its end. {Absent}",
             analysis => analysis.Snapshot.Disks is { ReadAt: not null } disks ? disks.Truncated : (bool?)null
         ),
     ];

@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Exposition.Families;
 /// docs/metrics.md, and states the source of the value and when the series is absent.</summary>
 internal static class FamilyFactory
 {
-    private const string NoOwnAnswer = "Absent until the member has answered, and once its answer is stale.";
+    private const string NoOwnAnswer = "Absent before the member's first answer, and when its last answer is stale.";
 
     /// <param name="labels">The label names that follow "cluster", separated by spaces.</param>
     public static FamilyRenderer<ClusterAnalysis> Lines(

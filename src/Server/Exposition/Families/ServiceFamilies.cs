@@ -15,7 +15,7 @@ internal static class ServiceFamilies
             "service idc status",
             "Registered instances of a service, online and offline.",
             "An instance is online if /service/get lists it, and offline if only /service/list does. Absent "
-                + "until the list was read completely, and once it is stale.",
+                + "before the list was first read, and when the list is stale.",
             analysis => analysis.Snapshot.Services.Counts,
             (lines, count) =>
             {

@@ -113,7 +113,7 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_disk_chunks_used_ratio",
             "idc of",
-            "Share of used chunks of the emptiest, the median and the fullest disk of an IDC.",
+            "Fraction of chunks in use on an IDC's emptiest, median and fullest disk.",
             $"{DiskSource} The values are rounded to 0.001, and include read-only disks. If the three values "
                 + "are far apart, the disks need balancing.",
             analysis => analysis.Snapshot.HostChunks?.Balances ?? [],
