@@ -45,8 +45,8 @@ internal sealed class SourceFlags
         Setting(
             "member",
             "NAME",
-            "The member label of a single --clustermgr.url (default: host:port; a loopback host is replaced by the "
-                + "name of this machine)",
+            "The value of the member label, if --clustermgr.url is given exactly once (default: host:port; a "
+                + "loopback host is replaced by the name of this machine)",
             "node-1:9998"
         ),
         Setting(

@@ -35,7 +35,7 @@ internal static class ExporterSeries
         ),
         One(
             "clustermgr_exporter_clusters",
-            "Clusters that this exporter polls: all of its configuration, or those of its shard.",
+            "Number of clusters that this exporter polls.",
             "",
             reading => reading.Config.Clusters
         ),
@@ -152,7 +152,7 @@ internal static class ExporterSeries
         One(
             "clustermgr_exporter_last_scrape_timestamp_seconds",
             "Unix time of the previous scrape.",
-            "Absent until that has happened once.",
+            "Absent in the first scrape.",
             reading => SampleValue.Time(reading.LastScrape)
         ),
         OfProcess("process_cpu_seconds_total", "User and system CPU time spent.", process => process.CpuSeconds),
@@ -165,7 +165,7 @@ internal static class ExporterSeries
             $"Absent if there is no limit. {NoProc}",
             reading => reading.Process?.MaxFds
         ),
-        OfProcess("process_threads", "Threads of the operating system.", process => process.Threads),
+        OfProcess("process_threads", "Threads of the exporter's process.", process => process.Threads),
         OfProcess(
             "process_start_time_seconds",
             "Unix time at which the process started.",

@@ -29,6 +29,7 @@ internal static class CatalogueMarkdown
             | volume, unit | A volume holds blobs. It consists of data units and parity units, on different disks. |
             | chunk | The space for one unit on a disk. |
             | code mode | The layout of a volume: EC6P6 has six data units and six parity units. |
+            | normal, failed | A normal disk is in service. A failed disk was reported as broken. |
             | expired, dropped | An expired disk sends no heartbeat. A dropped disk was emptied on purpose. |
             | task switch | A setting in clustermgr that turns one background task on or off. |
             | canary | The exporter's optional test, which writes and reads a small blob. |
@@ -36,9 +37,9 @@ internal static class CatalogueMarkdown
 
             The last column often begins with the source of the value: a path of CubeFS's API, or a field of `/stat`.
             Fields are spelled as in CubeFS's master branch; up to v3.5.3, `raft_state` is `raftState`, for example.
-            Where the source is `/disk/list`, free chunks are counted every five minutes, and only on disks that are
-            neither read-only nor being dropped. If clustermgr overcommits its disks (`oversold_free_chunk_cnt`), that
-            count includes the overcommitted chunks.
+            The exporter reads the whole `/disk/list` every five minutes. A free chunk is *usable* if its disk is
+            neither read-only nor being dropped. If clustermgr overcommits its disks (`oversold_free_chunk_cnt`), the
+            overcommitted chunks are usable too.
 
             The exporter writes integers exactly, but Prometheus rounds those above 2^53. Timestamps are Unix seconds.
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`

@@ -34,11 +34,11 @@ internal static class AccessFamilies
         Each(
             "clustermgr_access_state_info",
             "host state",
-            "Each access service that is not healthy, at most 64.",
+            "Each access service that is faulty or cannot be fully measured, at most 64.",
             "`state` is `failing` (its requests fail), `down`, `unmeasured` (not read yet), load_balancer "
-                + "(several processes answer), `unusable` (its request counters are incomplete), `shared` (it also "
-                + "serves other clusters) or other_cluster (it does not serve this cluster). Absent if there is "
-                + "none.",
+                + "(several processes answer at this address), `unusable` (its request counters are incomplete), "
+                + "`shared` (it also serves other clusters) or other_cluster (it does not serve this cluster). "
+                + "Absent if there is none.",
             analysis =>
                 analysis
                     .Snapshot.Access.All.Select(access =>

@@ -17,9 +17,9 @@ internal static class ConditionFamilies
             "clustermgr_condition",
             Labels,
             "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
-            "A condition is usually left out while its value is 0. A few, such as quorum_lost, also report "
-                + "their 0, so that an exporter with a good view can overrule one that is cut off. Absent until "
-                + "every member was polled.",
+            "A condition is usually left out while its value is 0. A few, such as quorum_lost, are also "
+                + "reported as 0. If several exporters watch a cluster, the rules trust such a 0 more than the 1 "
+                + "of an exporter that may be cut off. Absent until every member was polled.",
             analysis =>
                 analysis.Diagnosis.Conditions.Where(condition =>
                     condition.State != ConditionState.No
@@ -65,7 +65,8 @@ internal static class ConditionFamilies
         Lines(
             "clustermgr_command_info",
             "program flags",
-            "The program and the flags from which alerts build the commands that they suggest.",
+            "How to run clustermgr-exporter for this cluster. Alerts use these labels to suggest complete "
+                + "commands.",
             "In Kubernetes, `program` begins with `kubectl exec`. Always present.",
             (lines, analysis) => lines.Add(true, CommandText.Call, analysis.Snapshot.Settings.CommandFlags)
         ),

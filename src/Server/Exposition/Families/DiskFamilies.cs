@@ -52,8 +52,9 @@ internal static class DiskFamilies
             "clustermgr_disk_units",
             "disk_id idc state",
             "Units that are still on a failed or dropped disk. Do not remove the device before this is 0.",
-            "/volume/unit/list. The exporter checks 32 disks at a time. A repaired or dropped disk can still "
-                + $"hold units. Absent for a disk that was not checked yet. {Absent}",
+            "/volume/unit/list. The exporter counts the units of at most 32 disks in one poll, and those of "
+                + "the other disks in later polls. A repaired or dropped disk can still hold units. Absent for a "
+                + $"disk that was not checked yet. {Absent}",
             GetDisks,
             (lines, analysis, record) =>
             {
@@ -83,7 +84,7 @@ internal static class DiskFamilies
         Each(
             "clustermgr_disk_health_info",
             "disk_id host path idc state",
-            "Each disk that is failed, hung, corrupt or slow while clustermgr lists it as normal, at most 500 per cluster.",
+            "Each faulty disk that clustermgr still lists as normal, at most 500 per cluster.",
             "/stat and /metrics of each blobnode. Absent if there is none.",
             analysis => analysis.Storage.Health.Unhealthy.Take(Thresholds.MaxDiskRows),
             (lines, unhealthy) =>
@@ -106,10 +107,11 @@ internal static class DiskFamilies
             "clustermgr_repair_target_hosts",
             "disk_id idc",
             "Hosts that are sure to be available as a target for the repair of this disk.",
-            "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. A host cannot "
-                + "hold two units of one volume, so the hosts of a volume's other units are subtracted. For "
-                + "example, 6 other hosts and 3 other units in the IDC leave 3 targets. At 0, the repair can be "
-                + "blocked although chunks are free. Absent whenever clustermgr_hosts_spare is absent.",
+            "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. It then "
+                + "subtracts the number of other units that each volume has in that IDC, because a host cannot "
+                + "hold two units of one volume. For example, 6 other hosts and 3 other units in the IDC leave 3 "
+                + "targets. At 0, the repair can be blocked although chunks are free. Absent whenever "
+                + "clustermgr_hosts_spare is absent.",
             analysis => DiskFacts.GetRepairTargets(analysis.Storage),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),

@@ -25,9 +25,9 @@ internal static class PageFamilies
             "1 if this exporter wants the page to fire, 0 if it sees that there is no such fault.",
             "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to "
                 + "page. `subject` names what is faulty, such as a disk or a member. Healthy subjects usually have "
-                + "no series. Instead, one series with an empty `subject` and the value 0 stands for all of them. "
-                + "A page names up to 20 subjects, and reports any further ones together, under the subject "
-                + "`others`.",
+                + "no series. Instead, each page has one series with an empty `subject`. Its value 0 applies to "
+                + "every subject that has no series of its own. A page names up to 20 subjects, and reports any "
+                + "further ones together, under the subject `others`.",
             (lines, analysis) =>
             {
                 foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
@@ -49,8 +49,9 @@ internal static class PageFamilies
                 "clustermgr_page_info",
                 $"cluster {Labels} scope title advice command",
                 "The title, the advice and the suggested command of each firing page.",
-                "While clients fail or soon will, `scope` says how far the fault reaches: `cluster`, `local` "
-                    + "(one process) or `disk`. Otherwise `scope` is empty. Absent while no page is open.",
+                "If the fault is one that makes client requests fail, `scope` says how far it reaches: "
+                    + "`cluster`, `local` (one process) or `disk`. Otherwise `scope` is empty. Absent while no page is "
+                    + "open.",
                 MetricType.Gauge
             ),
             (lines, analysis) =>

@@ -83,7 +83,7 @@ internal static class QuorumFamilies
             "1 if clients can write to the cluster, 0.5 if only some writes succeed, 0 if none do.",
             "The value comes from the canary and from the requests of real clients. If neither is "
                 + "configured, the value is inferred from the health of members and proxies. Absent while the "
-                + "answer is unknown, and if the exporter polls only one member.",
+                + "exporter cannot tell, and if the exporter polls only one member.",
             analysis =>
                 analysis.Snapshot.Settings.Sidecar
                     ? default
@@ -122,8 +122,8 @@ internal static class QuorumFamilies
             "member",
             "1 if a majority of healthy, caught-up voters remains without the member.",
             "The value is 0 while no leader answers. Absent until a leader has listed the voters. Also "
-                + "absent if the majority would need a voter that the exporter has never reached. The sidecar of a "
-                + "follower has this series only once it has found the other members.",
+                + "absent if the result depends on the health of a voter that the exporter has never reached. The "
+                + "sidecar of a follower has this series only once it has found the other members.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Raft.SafeToRestart),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),

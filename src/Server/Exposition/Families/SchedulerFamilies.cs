@@ -17,7 +17,8 @@ internal static class SchedulerFamilies
             "clustermgr_task_enabled",
             "task",
             "1 if the scheduler has read the task's switch as enabled, 0 if not.",
-            $"/stats: enable. The scheduler notices a change after 5 to 15 s. {Absent}",
+            "The field `enable` in the scheduler's `/stats`. The scheduler notices a change after 5 to 15 s. "
+                + $"{Absent}",
             GetTasks,
             (lines, task) => lines.Add(task.Enabled, task.Task)
         ),

@@ -17,9 +17,9 @@ internal static class SpaceFamilies
             "node_type",
             "How much user data the disks can hold, after subtracting the space for parity.",
             "total_space. With EC6P6, half of the units are parity, so the capacity is half of the raw "
-                + "space. If several code modes are enabled, the mode with the most units counts. clustermgr "
-                + "computes the writable space in the same way. Absent for blobnodes while the code modes are "
-                + $"unknown. {Absent}",
+                + "space. If several code modes are enabled, the exporter calculates with the mode that has the "
+                + "most units. clustermgr computes the writable space in the same way. Absent for blobnodes while "
+                + $"the code modes are unknown. {Absent}",
             GetNodeTypes,
             (lines, analysis, node) =>
                 lines.Add(
@@ -43,12 +43,17 @@ internal static class SpaceFamilies
         ),
         Space(
             "clustermgr_space_reserved_bytes",
-            "Reserved space.",
+            "Space that clustermgr is configured to keep free. It is not part of the writable space.",
             "reserved_space. Needs the master branch of CubeFS.",
             space => space.Reserved
         ),
         Space("clustermgr_nodes", "Registered nodes.", "total_blob_node, total_shard_node.", space => space.Nodes),
-        Space("clustermgr_space_disks", "Disks included in the space statistics.", "total_disk.", space => space.Disks),
+        Space(
+            "clustermgr_space_disks",
+            "Registered disks of all IDCs, in any state.",
+            "total_disk.",
+            space => space.Disks
+        ),
         Idc(
             "clustermgr_disks_registered",
             "Registered disks, repaired and dropped ones included.",
@@ -60,9 +65,9 @@ internal static class SpaceFamilies
             "node_type idc state",
             "Disks by state. The states overlap: an expired disk also counts as available.",
             "disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, dropping, dropped. "
-                + "To count the disks that send no heartbeat, use the state `silent`. After a restart, clustermgr "
-                + "counts too few disks as `expired`. So `silent` is the larger of two numbers: the expired disks, "
-                + $"and the disks of offline blobnodes. {Absent}",
+                + "To count the disks that send no heartbeat, use the state `silent`. A member that has restarted "
+                + "does not count the disks that had expired before. So `silent` is the larger of two numbers: the "
+                + $"expired disks, and the disks of offline blobnodes. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {

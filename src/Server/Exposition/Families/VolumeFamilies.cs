@@ -33,15 +33,17 @@ internal static class VolumeFamilies
         PerCluster(
             "clustermgr_volumes_allocatable",
             "Volumes that clustermgr can hand out for new writes.",
-            "volume_stat.can_alloc_volume. The value can be too high, because clustermgr lowers it only when "
-                + $"it tries to hand out a volume. {Absent}",
+            "volume_stat.can_alloc_volume. The value can be too high: clustermgr notices that a volume has "
+                + $"become unusable only while it allocates volumes. {Absent}",
             analysis => GetVolumes(analysis)?.Allocatable
         ),
         Each(
             "clustermgr_volume_unlocking_info",
             "volume",
             "Each volume that is being unlocked, at most 20.",
-            "/v2/volume/list?status=4. It is read every disk_interval. Absent if there is none.",
+            "/v2/volume/list?status=4. CubeFS locks a volume against writes while it moves a unit, and "
+                + "unlocks the volume afterwards. The exporter reads the list every disk_interval. Absent if there "
+                + "is none.",
             analysis => analysis.Snapshot.UnlockingVolumes,
             (lines, volume) => lines.Add(true, $"{volume}")
         ),

@@ -26,8 +26,7 @@ internal static class VolumeScanFamilies
             "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. The label "
                 + "`missing` is the number of unavailable units. A code mode that your site has defined appears as "
                 + "a number. code_mode is `unknown` if the exporter has not read it. If the units cannot be "
-                + "listed, the values come from the last volume scan. Absent if neither the units nor a scan are "
-                + "available.",
+                + "listed, the values come from the last volume scan. Absent if there is no such scan either.",
             analysis =>
                 GetDegraded(analysis)
                     .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
@@ -136,8 +135,8 @@ internal static class VolumeScanFamilies
             "clustermgr_chunks_used",
             "idc",
             "Used chunks on normal disks of live hosts.",
-            "/disk/list of normal disks, every five minutes. Absent while all disks are normal. In that "
-                + "case, use clustermgr_chunks minus clustermgr_chunks_free.",
+            "/disk/list of normal disks, every five minutes. Absent while all disks are normal, because the "
+                + "value then equals clustermgr_chunks minus clustermgr_chunks_free.",
             analysis => analysis.Snapshot.Disks.Disks.IsEmpty ? [] : analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.Used, reserve.Idc)
         ),
@@ -156,7 +155,7 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_largest_host_chunks",
             "idc",
-            "Used plus usable chunks of the largest blobnode in the IDC.",
+            "Capacity in chunks of the IDC's largest blobnode: its used chunks plus its usable free ones.",
             $"{DiskSource} If clustermgr_chunks_usable is below this value, the data of this host would not "
                 + "fit on the others. Absent if the IDC has only one host.",
             analysis => analysis.Storage.Reserves,
