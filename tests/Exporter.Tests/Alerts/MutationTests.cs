@@ -11,8 +11,6 @@ public sealed class MutationTests(ITestOutputHelper output)
     /// shows only if both have an incident at once.</summary>
     private const double MinDetected = 0.93;
 
-    private const double MinCompactDetected = 0.93;
-
     /// <summary>Incidents that raise no alerts or many. They run against every mutant, to detect false
     /// positives.</summary>
     private static readonly string[] OtherIncidents =
@@ -51,12 +49,13 @@ public sealed class MutationTests(ITestOutputHelper output)
 
         output.WriteLine($"{mutants.Count} faults, {mutants.Count - left.Count} detected; not detected:");
         left.ForEach(mutant => output.WriteLine($"{mutant}"));
-        Assert.InRange(left.Count, 0, (1 - MinCompactDetected) * mutants.Count);
+        Assert.InRange(left.Count, 0, (1 - MinDetected) * mutants.Count);
 
         List<Mutant> FindSurvivors(IGrouping<ShippedRule, Mutant> same)
         {
-            List<ShippedRule> alerts = same.Key.IsAlert ? [same.Key] : [.. all.All.Where(rule => rule.IsAlert)];
-            var needed = all.All.RemoveAll(rule => rule.IsAlert && !alerts.Contains(rule));
+            // Only one alert depends on others: it yields to the pages that explain it.
+            var isIndependent = same.Key is { IsAlert: true, Name: not "WritableSpaceCritical" };
+            var needed = all.All.RemoveAll(rule => isIndependent && rule.IsAlert && rule != same.Key);
             var survivors = same.ToDictionary(mutant => mutant, mutant => Parse(needed.Replace(same.Key, mutant.Rule)));
             var incidents = Incidents.All.Where(incident =>
                 same.Key.IsAlert
