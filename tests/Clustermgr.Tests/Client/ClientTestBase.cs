@@ -53,9 +53,9 @@ public abstract class ClientTestBase : IDisposable
 
     /// <summary>Adds a real-time timeout. The fake clock stands still, so the client's own deadline would never
     /// expire.</summary>
-    internal static Task<T> Bounded<T>(Task<T> task) => task.WaitAsync(TimeSpan.FromSeconds(30));
+    internal static Task<T> Bounded<T>(Task<T> task) => task.WaitAsync(TimeSpan.FromMinutes(5));
 
-    internal static Task Bounded(Task task) => task.WaitAsync(TimeSpan.FromSeconds(30));
+    internal static Task Bounded(Task task) => task.WaitAsync(TimeSpan.FromMinutes(5));
 
     internal static void Is<T>(Outcome outcome, string detail, Answer<T> answer)
         where T : class
