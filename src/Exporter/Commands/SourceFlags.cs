@@ -39,7 +39,7 @@ internal sealed class SourceFlags
         Setting(
             "cluster",
             "NAME",
-            $"The cluster label of --clustermgr.url (default: {UrlSource.DefaultCluster})",
+            $"The name of the cluster that --clustermgr.url belongs to (default: {UrlSource.DefaultCluster})",
             "prod-z0"
         ),
         Setting(

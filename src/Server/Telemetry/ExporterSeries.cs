@@ -115,8 +115,8 @@ internal static class ExporterSeries
             "problem reason",
             "Each problem of the exporter itself that keeps it from monitoring, or from saving its state.",
             "Always 1; absent if there is none. `problem` is `storage` (a file under --storage.path cannot "
-                + "be read, written or locked), `probes` (the exporter cannot send its probes) or `overload` (the "
-                + "exporter is short of CPU).",
+                + "be read, written or locked), `probes` (the exporter cannot open connections to check CubeFS's "
+                + "processes) or `overload` (the exporter is short of CPU).",
             reading =>
                 reading.Problems.Select(problem => new Line(true, problem.Problem, Incident.Shorten(problem.Reason)))
         ),
@@ -213,7 +213,7 @@ internal static class ExporterSeries
         "code endpoint",
         "Duration of requests to this exporter.",
         "`endpoint` names the requested web page. Requests that were refused with 401 or 429 count as "
-            + "`login`, and requests for any other path as `other`. Scrapes are not included: Prometheus has "
+            + "`login`, and requests for an unknown path as `other`. Scrapes are not included: Prometheus has "
             + "scrape_duration_seconds. A series is absent until the first request with its labels.",
         MetricType.Histogram
     );

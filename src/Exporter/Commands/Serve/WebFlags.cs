@@ -42,7 +42,7 @@ internal sealed class WebFlags
 
     private readonly Option<bool> _lifecycle = Flag.Switch(
         "--web.enable-lifecycle",
-        "Reload the configuration on POST /-/reload, as on SIGHUP"
+        "Allow reloads by POST /-/reload, and test pages from other hosts"
     );
 
     private readonly Option<string> _maxConnections = Flag.Text(

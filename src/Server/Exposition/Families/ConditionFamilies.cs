@@ -18,8 +18,8 @@ internal static class ConditionFamilies
             Labels,
             "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
             "A condition is usually left out while its value is 0. A few, such as quorum_lost, are also "
-                + "reported as 0. If several exporters watch a cluster, the rules trust such a 0 more than the 1 "
-                + "of an exporter that may be cut off. Absent until every member was polled.",
+                + "reported as 0. If several exporters watch a cluster, one such 0 overrules any 1, because an "
+                + "exporter that reports 1 may just be cut off. Absent until every member was polled.",
             analysis =>
                 analysis.Diagnosis.Conditions.Where(condition =>
                     condition.State != ConditionState.No

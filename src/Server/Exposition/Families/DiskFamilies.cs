@@ -108,8 +108,8 @@ internal static class DiskFamilies
             "disk_id idc",
             "Hosts that are sure to be available as a target for the repair of this disk.",
             "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. It then "
-                + "subtracts the number of other units that each volume has in that IDC, because a host cannot "
-                + "hold two units of one volume. For example, 6 other hosts and 3 other units in the IDC leave 3 "
+                + "subtracts the number of other units that one volume has in that IDC, because a host cannot hold "
+                + "two units of one volume. For example, 6 other hosts and 3 other units in the IDC leave 3 "
                 + "targets. At 0, the repair can be blocked although chunks are free. Absent whenever "
                 + "clustermgr_hosts_spare is absent.",
             analysis => DiskFacts.GetRepairTargets(analysis.Storage),

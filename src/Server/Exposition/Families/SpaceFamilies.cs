@@ -65,9 +65,9 @@ internal static class SpaceFamilies
             "node_type idc state",
             "Disks by state. The states overlap: an expired disk also counts as available.",
             "disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, dropping, dropped. "
-                + "To count the disks that send no heartbeat, use the state `silent`. A member that has restarted "
-                + "does not count the disks that had expired before. So `silent` is the larger of two numbers: the "
-                + $"expired disks, and the disks of offline blobnodes. {Absent}",
+                + "To count the disks that send no heartbeat, use the state `silent`. The state `expired` can be "
+                + "too low, because a member forgets at a restart which disks had expired. So `silent` is the "
+                + $"larger of two numbers: the expired disks, and the disks of offline blobnodes. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {

@@ -22,8 +22,8 @@ internal static class TaskFamilies
                 + "is always `ineffective`. The states `ineffective` and `unset` are left out while their value is "
                 + "0. If the exporter cannot read a switch, it reports only the state `unknown`. Absent for an "
                 + "unset switch that your version of CubeFS does not use, such as shard_disk_repair up to v3.5.3. "
-                + "The exporter reads each switch every task_interval. While the task is enabled and the cluster "
-                + "is healthy, the exporter waits five minutes between reads.",
+                + "The exporter reads each switch every task_interval. But while the task is enabled and the "
+                + "cluster is healthy, the exporter waits five minutes between reads.",
             analysis => TaskSwitches.GetPresent(analysis.Snapshot),
             (lines, record) =>
             {

@@ -52,9 +52,9 @@ internal static class VolumeScanFamilies
             "code_mode of left",
             "Number of volumes, by how many more units they can lose.",
             $"{Source} The label `left` is that number of units. If the label `of` is `data`, losing more "
-                + "units loses data. If `of` is `writes`, losing more units stops writes. If `left` is -1, the "
-                + "volume is already beyond that limit. Absent for code modes that the exporter does not know. "
-                + $"{Absent}",
+                + "than `left` units loses data. If `of` is `writes`, losing more than `left` units stops writes. "
+                + "If `left` is -1, the volume is already beyond that limit. Absent for code modes that the "
+                + $"exporter does not know. {Absent}",
             analysis => GetCounts(analysis).GroupBy(count => count.Key.Mode),
             (lines, mode) =>
             {
