@@ -17,7 +17,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
         ColorScheme Scheme
     )[] Pictures =
     [
-        ("clusters", "", 1280, 760, 1, ColorScheme.Light),
+        ("clusters", "", 1280, 460, 1, ColorScheme.Light),
         ("healthy", "?cluster=demo-1", 1280, 1000, 1, ColorScheme.Light),
         ("broken", "?cluster=demo-2", 1280, 1000, 1, ColorScheme.Light),
         ("broken-dark", "?cluster=demo-2", 1280, 1000, 1, ColorScheme.Dark),
@@ -36,6 +36,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
             [
                 "demo",
                 "--seed=7",
+                "--rules.profile=compact",
                 "--scenario=healthy",
                 "--scenario=repair-off",
                 "--scenario=switch-ineffective",

@@ -14,9 +14,6 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class SummaryTiles
 {
-    /// <summary>A tile with a longer text is drawn wider, so that it does not stretch its row.</summary>
-    private const int MaxNarrowDetail = 50;
-
     private static readonly TimeSpan RateWindow = TimeSpan.FromHours(1);
 
     /// <summary>Free space that lasts less than this is highlighted, as there is too little time to buy
@@ -179,7 +176,6 @@ internal static class SummaryTiles
             Value = value,
             Detail = detail,
             IsIll = highlight,
-            IsWide = $"{detailText}".Length > MaxNarrowDetail,
         };
     }
 
