@@ -76,7 +76,10 @@ public sealed class PageTrigger
     public static readonly PageTrigger AccessDown = new(
         45,
         "longer than a restart. With a `dns+` name it is a minute more, because DNS lists a replaced pod for a while"
-    );
+    )
+    {
+        Tolerance = TimeSpan.FromMinutes(2),
+    };
     public static readonly PageTrigger ClientsCannotWrite = new(
         75,
         "for failures inferred from the members. It does not begin again if another cause is blamed meanwhile"

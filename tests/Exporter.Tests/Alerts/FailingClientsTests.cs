@@ -231,6 +231,13 @@ public sealed class FailingClientsTests
         Assert.Contains("Held", page.LastTitle, StringComparison.Ordinal);
     }
 
+    /// <summary>A dead service counts no requests, so only its probes show these failures.</summary>
+    [Theory]
+    [InlineData("68+100*6 service ACCESS off; 101+100*6 service ACCESS on", 5)]
+    [InlineData("68+45*14 service ACCESS off; 83+45*14 service ACCESS on", 10)]
+    public void AccessServicesThatKeepCrashingPage(string steps, int minute) =>
+        Assert.Contains(Play(minute, steps).GetSentPages(Matrix.Compact), page => page.Alert == "AllClientsFail");
+
     [Fact]
     public void TheOnlyAccessServiceIsDeadInTheAlertsNameAndInAOneOffCheck()
     {
