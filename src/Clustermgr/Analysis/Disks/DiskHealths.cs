@@ -49,6 +49,10 @@ public sealed class DiskHealths
     /// <summary>Whether no disk is hung yet, but one has completed no operation in several samples.</summary>
     public bool IsHangPending => !Get(DiskHealth.Hung).Any() && FindMeasured(DiskHealthRules.IsStalled).Any();
 
+    /// <summary>Whether a disk has made no progress between two samples, and is not yet known to be hung.</summary>
+    public bool MayHangSoon =>
+        FindMeasured(io => !DiskHealthRules.IsHung(io) && io.Stalls.Any(stall => stall.Samples > 1)).Any();
+
     /// <summary>Whether a disk may have been hung since before the exporter started.</summary>
     public bool MayHaveMissedHang =>
         _snapshot.Hosts.All.IsEmpty

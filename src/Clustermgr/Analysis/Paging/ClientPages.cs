@@ -49,7 +49,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             {
                 // A stalled disk may turn out to be the cause, and a canary's few tries may only pass this level.
                 var mayPass = open.Count > 0 && sign.Trigger != PageTrigger.RequestsFail;
-                yield return mayPass || analysis.Storage.Health.IsHangPending ? sign.Waiting(SettleTime) : sign;
+                yield return mayPass || analysis.Storage.Health.MayHangSoon ? sign.Waiting(SettleTime) : sign;
             }
         }
     }
