@@ -29,6 +29,8 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>The same with sidecars, if they differ.</summary>
     public string[]? PagesWithSidecars { get; init; }
 
+    public string[]? PagesWithReplicas { get; init; }
+
     public bool DecidesTickets { get; init; }
 
     /// <summary>The tickets that the compact rules must deliver as ClustermgrTicket, sorted.</summary>

@@ -71,7 +71,11 @@ internal sealed class IncidentBatch
                 "ExporterOutdated",
             ])
             .Any()
-        || incident.JustBelow is "RulesOutdated" or "ExporterOutdated" or "ExporterCertificateExpires"
+        || incident.JustBelow
+            is "RulesOutdated"
+                or "ExporterOutdated"
+                or "ExporterCertificateExpires"
+                or "ExporterImpaired"
         || incident.Name.Contains("shard", StringComparison.Ordinal)
         || incident.Name.StartsWith("the-exporters-are-gone", StringComparison.Ordinal);
 

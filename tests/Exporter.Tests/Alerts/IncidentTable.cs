@@ -128,7 +128,11 @@ internal static class IncidentTable
             {
                 RaisesWithSidecars = AlertIncident.AddOutage(value.Split(',', StringSplitOptions.RemoveEmptyEntries)),
             },
-            "sidecar-pages" => incident with { PagesWithSidecars = value.Split(',') },
+            "replica-pages" => incident with { PagesWithReplicas = value.Split(',') },
+            "sidecar-pages" => incident with
+            {
+                PagesWithSidecars = value.Split(',', StringSplitOptions.RemoveEmptyEntries),
+            },
             "only-classic" => incident with { OnlyClassic = value },
             "clash" => incident with
             {

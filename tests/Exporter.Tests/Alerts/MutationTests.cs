@@ -81,7 +81,7 @@ public sealed class MutationTests(ITestOutputHelper output)
     /// <summary>For speed, the mutants run in the exporter's own evaluator, on series that the original rules recorded
     /// once per incident. PromtoolTests checks that this evaluator matches Prometheus.</summary>
     [Fact, Trait("Run", "release")]
-    public async Task IncidentsDetectNearlyAllMutationsOfTheAlertRules()
+    public void IncidentsDetectNearlyAllMutationsOfTheAlertRules()
     {
         // Set MUTATE=NoLeader,QuorumLost to mutate only those rules in a local run.
         var only = Environment.GetEnvironmentVariable("MUTATE")?.Split(',');
@@ -95,65 +95,44 @@ public sealed class MutationTests(ITestOutputHelper output)
         var undetected = new ConcurrentDictionary<Faulty, bool>(
             mutants.Select(mutant => KeyValuePair.Create(new Faulty(mutant), true))
         );
-        await Parallel.ForEachAsync(
-            Incidents
-                .All.OrderBy(incident => OtherIncidents.Contains(incident.Name))
-                .ThenBy(incident => incident.Length / incident.StepSeconds),
-            new ParallelOptions
+        var incidents = Incidents
+            .All.OrderBy(incident => OtherIncidents.Contains(incident.Name))
+            .ThenBy(incident => incident.Length / incident.StepSeconds);
+
+        Parallel.ForEach(
+            Partitioner.Create(incidents, EnumerablePartitionerOptions.NoBuffering),
+            new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount },
+            incident =>
             {
-                MaxDegreeOfParallelism = Environment.ProcessorCount,
-                CancellationToken = TestContext.Current.CancellationToken,
-            },
-            async (incident, ct) =>
-            {
-                foreach (
-                    var detected in await FindDetectedAsync(
-                        incident,
-                        undetected.Keys.Where(fault => fault.IsTestedBy(incident)),
-                        ct
-                    )
-                )
+                if (undetected.Keys.Where(fault => fault.IsTestedBy(incident)).ToList() is [_, ..] faults)
                 {
-                    undetected.TryRemove(detected, out _);
+                    RemoveDetected(Matrix.Input(incident), Matrix.Timeline(incident), faults);
                 }
             }
         );
+        foreach (var input in RuleCaseTests.Inputs)
+        {
+            RemoveDetected(input, input.Evaluate(Matrix.Rules), undetected.Keys);
+        }
+
         var left = undetected.Keys.Select(fault => $"{fault.Mutant}").Order(StringComparer.Ordinal).ToList();
         output.WriteLine($"{mutants.Count} faults, {mutants.Count - left.Count} detected; not detected:");
         left.ForEach(output.WriteLine);
 
         Assert.True(mutants.Count > 200 || only is not null, "too few faults: the patterns no longer match the rules");
         Assert.True(only is not null || mutants.Count - left.Count >= MinDetected * mutants.Count, "see the output");
-    }
 
-    /// <summary>Returns the mutants that change the incident's alert timeline.</summary>
-    private static async Task<IReadOnlyList<Faulty>> FindDetectedAsync(
-        AlertIncident incident,
-        IEnumerable<Faulty> faults,
-        CancellationToken ct
-    )
-    {
-        var candidates = faults.ToList();
-        if (candidates.Count == 0)
+        void RemoveDetected(InputSeries input, AlertTimeline right, IEnumerable<Faulty> faults)
         {
-            return [];
-        }
-        var input = Matrix.Input(incident);
-        var timeline = Matrix.Timeline(incident);
-        var recorded = input.Recorded(Matrix.Rules);
-        var detected = new List<Faulty>();
-        foreach (var fault in candidates)
-        {
-            ct.ThrowIfCancellationRequested();
-            if (
-                input.Evaluate(fault.Readers, recorded).Only(fault.Alerts).ToString()
-                != timeline.Only(fault.Alerts).ToString()
-            )
+            var recorded = input.Recorded(Matrix.Rules);
+            foreach (var fault in faults)
             {
-                detected.Add(fault);
+                if ($"{input.Evaluate(fault.Readers, recorded).Only(fault.Alerts)}" != $"{right.Only(fault.Alerts)}")
+                {
+                    undetected.TryRemove(fault, out _);
+                }
             }
         }
-        return detected;
     }
 
     /// <summary>A mutant, together with the rules that depend on the mutated rule.</summary>

@@ -162,9 +162,9 @@ public sealed class VariantTests
 
         var timeline = Matrix.Alone(incident, watching).Evaluate(Matrix.Compact);
 
-        var expected = watching == ExporterPlacement.Sidecars ? incident.PagesWithSidecars : null;
+        var expected = watching == ExporterPlacement.Sidecars ? incident.PagesWithSidecars : incident.PagesWithReplicas;
         Assert.Equal("", timeline.Errors);
-        Assert.Equal(string.Join(',', expected ?? alone.PageNames), string.Join(',', timeline.PageNames));
+        Assert.True(timeline.PageNames.SequenceEqual(expected ?? alone.PageNames), $"\n{alone}became\n{timeline}");
         AssertAlertsResolve(incident, alone with { Firings = [.. alone.Pages] }, timeline);
     }
 

@@ -59,7 +59,7 @@ public sealed class PublishedTypesTests
         Assert.All(Typos, slip => Assert.Contains(slip.Right, cluster, StringComparison.Ordinal));
 
         var (_, output) = await CheckAsync(
-            Typos.Select((slip, i) => ($"slip{i}", Once(cluster, slip.Right, slip.Wrong)))
+            Typos.Select((slip, i) => ($"slip{i}", cluster.Replace(slip.Right, slip.Wrong, StringComparison.Ordinal)))
         );
 
         Assert.All(
@@ -123,11 +123,5 @@ public sealed class PublishedTypesTests
             null,
             TestContext.Current.CancellationToken
         );
-    }
-
-    private static string Once(string text, string what, string by)
-    {
-        var at = text.IndexOf(what, StringComparison.Ordinal);
-        return string.Concat(text.AsSpan(0, at), by, text.AsSpan(at + what.Length));
     }
 }
