@@ -76,6 +76,7 @@ internal sealed class IncidentBatch
                 or "ExporterOutdated"
                 or "ExporterCertificateExpires"
                 or "ExporterImpaired"
+        || incident.Pages?.Contains("ExporterAbsent") is true
         || incident.Name.Contains("shard", StringComparison.Ordinal)
         || incident.Name.StartsWith("the-exporters-are-gone", StringComparison.Ordinal);
 
