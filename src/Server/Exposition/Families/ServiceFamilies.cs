@@ -35,8 +35,7 @@ internal static class ServiceFamilies
         Each(
             "clustermgr_hosts",
             "service idc state",
-            "Registered blobnodes, proxies and schedulers by state. The state depends on a process's "
-                + "heartbeat, and on whether it answers the exporter.",
+            "Registered blobnodes, proxies and schedulers by state, such as healthy or down.",
             "[The alerting reference](alerting-reference.md#the-state-of-a-process) explains each state, "
                 + "such as `healthy`, `down` and `hung`. Absent for each state whose count is 0, except for "
                 + "`healthy`.",
