@@ -22,8 +22,8 @@ internal static class PageFamilies
         Lines(
             "clustermgr_page",
             Labels,
-            "This exporter's vote on each paging alert: 1 if the alert should fire, 0 if its fault is seen "
-                + "to be absent.",
+            "This exporter's vote on each paging alert: 1 if the alert should fire, 0 if the exporter can "
+                + "rule out its fault.",
             "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to "
                 + "page. `subject` names what is faulty, such as a disk or a member. Healthy subjects usually have "
                 + "no series. Instead, each page has one series with an empty `subject`. Its value 0 applies to "
