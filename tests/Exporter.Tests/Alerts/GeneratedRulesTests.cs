@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
-public sealed class CompactFileTests
+public sealed class GeneratedRulesTests
 {
     private const string File = "alerts/clustermgr-compact.rules.yaml";
 
@@ -19,5 +19,15 @@ public sealed class CompactFileTests
                 .Replace("[15m]", name == "TestPage" ? "[2m]" : "[15m]") + "*page\n\n";
 
         GoldenFile.AssertMatches(File, text.Replace(pages.Groups["copies"].Value, string.Concat(copies)));
+    }
+
+    /// <summary>Comments that begin with ## are for the readers of the sources only.</summary>
+    [Fact]
+    public void TheClassicFileIsGeneratedFromItsSources()
+    {
+        var sources =
+            AlertFiles.Text("alerts/source/classic-pages.yaml") + AlertFiles.Text("alerts/source/tickets.yaml");
+
+        GoldenFile.AssertMatches(AlertFiles.Rules, Regex.Replace(sources, "(?m)^##.*\n", ""));
     }
 }
