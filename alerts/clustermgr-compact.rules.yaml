@@ -403,11 +403,11 @@ groups:
   - alert: ClustermgrNameClash
     expr: |
       count by (cluster, exported_cluster) (count by (cluster, exported_cluster, peer, host) (
-        last_over_time(clustermgr_raft_peer_match_index[3m])))
+        last_over_time(clustermgr_raft_peer_match_index{exported_host="",exported_peer=""}[3m])))
         > max by (cluster, exported_cluster) (count without (peer, host) (
           last_over_time(clustermgr_raft_peer_match_index[3m])))
       or min by (cluster, exported_cluster) (max without (peer, host) (
-        last_over_time(clustermgr_raft_peer_match_index[3m]))
+        last_over_time(clustermgr_raft_peer_match_index{exported_host="",exported_peer=""}[3m]))
           > max without (peer, host) (min_over_time(clustermgr_raft_peer_match_index[3m])))
         < max by (cluster, exported_cluster) (clustermgr_raft_peer_match_index offset 4m)
       or max by (cluster, exported_cluster) (ALERTS{alertname="ClustermgrNameClash",alertstate="firing"})
@@ -499,7 +499,7 @@ groups:
       dashboard_url: *exporter_page
       summary: 'the alert rules are older than the exporter'
       description: 'The exporter ships version {{ $value }}, so alerts can be missing or false.
-        Install the output of clustermgr-exporter rules, with the same flags as before.'
+        Print them again with clustermgr-exporter rules --config.file=CONFIG, as the runbook shows.'
 
   - alert: ClustermgrShardMismatch
     expr: |
@@ -521,6 +521,8 @@ groups:
       count by (cluster) (
         last_over_time(clustermgr_up{exported_cluster!=""}[3m])
         or last_over_time(clustermgr_poll_outcome{exported_endpoint!=""}[3m])
+        or last_over_time(clustermgr_raft_peer_match_index{exported_host!=""}[3m])
+        or last_over_time(clustermgr_raft_peer_match_index{exported_peer!=""}[3m])
       )
     for: 5m
     labels: { severity: warning, cubefs_cluster: '{{ $labels.cluster }}' }

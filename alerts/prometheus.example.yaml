@@ -1,7 +1,7 @@
 # A Prometheus that scrapes clustermgr-exporter, evaluates its rules and sends the alerts. Complete: it runs unchanged
 # with clustermgr.rules.yaml in the same directory. To change severities or thresholds, replace that file:
 #
-#   clustermgr-exporter rules --severity=page=critical --output=clustermgr.rules.yaml
+#   clustermgr-exporter rules --config.file=exporter.yaml --severity=page=critical --output=clustermgr.rules.yaml
 #   promtool check config prometheus.example.yaml
 #   prometheus --config.file=prometheus.example.yaml --rules.alert.for-grace-period=1m
 #

@@ -37,6 +37,13 @@ mkdir -p "$out" "$work/state" "$work/sidecar"
   sed -nE 's/^[0-9:]+ to [0-9:]+ +([a-z]+) +(\w+)\{(.*)\}$/\2 \1 \3/p' "$work/tests/Exporter.Tests/Alerts/timelines.txt" | sed -E 's/="[^"]*"//g'
 } | LC_ALL=C sort -u >"$out/alerts.txt"
 
+# Later versions tell from these digests whether a site has changed its rules file.
+digests=src/Server/Alerting/released-rules.txt
+for file in "$work"/alerts/*.rules.yaml; do
+  digest=$(sha256sum <"$file" | cut -d' ' -f1)
+  grep -q "$digest" $digests || echo "$digest ${out##*/} ${file##*/}" >>$digests
+done
+
 grep -v '^ *description: [^|>]' "$work/docs/openapi.yaml" >"$out/openapi.yaml"
 
 # The exporter sees one incident end and the next one page, so that each of its files has content.

@@ -555,7 +555,7 @@
       runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrrulesoutdated'
       dashboard_url: *exporter_page
       summary: 'the alert rules are older than the exporter'
-      description: 'The exporter ships version {{ $value }}, so alerts can be missing or false. Install the output of clustermgr-exporter rules, with the same flags as before.'
+      description: 'The exporter ships version {{ $value }}, so alerts can be missing or false. Print them again with clustermgr-exporter rules --config.file=CONFIG, as the runbook shows.'
 
   - alert: ClustermgrShardMismatch
     expr: |
@@ -575,6 +575,8 @@
       count by (cluster) (
         last_over_time(clustermgr_up{exported_cluster!=""}[1m])
         or last_over_time(clustermgr_poll_outcome{exported_endpoint!=""}[1m])
+        or last_over_time(clustermgr_raft_peer_match_index{exported_host!=""}[1m])
+        or last_over_time(clustermgr_raft_peer_match_index{exported_peer!=""}[1m])
       )
     for: 5m
     labels: { severity: ticket }
@@ -588,9 +590,9 @@
   # one was minutes ago. A cluster without a leader reports neither, so the last clause keeps the alert firing.
   - alert: ClustermgrNameClash
     expr: |
-      count by (cluster, exported_cluster) (count by (cluster, exported_cluster, peer, host) (last_over_time(clustermgr_raft_peer_match_index[3m])))
+      count by (cluster, exported_cluster) (count by (cluster, exported_cluster, peer, host) (last_over_time(clustermgr_raft_peer_match_index{exported_host="",exported_peer=""}[3m])))
         > max by (cluster, exported_cluster) (count without (peer, host) (last_over_time(clustermgr_raft_peer_match_index[3m])))
-      or min by (cluster, exported_cluster) (max without (peer, host) (last_over_time(clustermgr_raft_peer_match_index[3m]))
+      or min by (cluster, exported_cluster) (max without (peer, host) (last_over_time(clustermgr_raft_peer_match_index{exported_host="",exported_peer=""}[3m]))
           > max without (peer, host) (min_over_time(clustermgr_raft_peer_match_index[3m])))
         < max by (cluster, exported_cluster) (clustermgr_raft_peer_match_index offset 4m)
       or max by (cluster, exported_cluster) (ALERTS{alertname="ClustermgrNameClash",alertstate="firing"})

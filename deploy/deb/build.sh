@@ -75,7 +75,7 @@ Description: Prometheus exporter and alerting sidecar for CubeFS clustermgr
  views into one judgement, and serves metrics, a status page and an API.
  .
  Tested alerting rules and Grafana dashboards come with it: see
- "clustermgr-exporter rules" and "clustermgr-exporter dashboards". With an
+ the commands "rules" and "dashboards". With an
  Alertmanager's address it pages by itself. "clustermgr-exporter demo" shows
  all of it on a simulated cluster.
 EOF

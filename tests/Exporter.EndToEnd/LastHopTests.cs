@@ -5,16 +5,24 @@ using WireMock.Server;
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>What test-page says about a page that a real Alertmanager has received.</summary>
-[Trait("Run", "always")]
 public sealed class LastHopTests
 {
+    private const string Shifts =
+        "routes: [{ receiver: broken, mute_time_intervals: [always], continue: true }, "
+        + "{ receiver: pager, active_time_intervals: [always] }]";
+
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Theory, Trait("Run", "always")]
+    [InlineData(Shifts, 0, "ok +notification +after .* sent by webhook; the route to broken is muted")]
+    [InlineData("receiver: broken", 1, "FAILED +notification .* attempts? failed")]
+    public Task TheCountersOfARealAlertmanagerShowSuccessAndFailure(string route, int exit, string line) =>
+        TheTestPageIsConfirmedOnlyIfAlertmanagerHasSentIt(route, exit, line);
 
     [Theory]
     [InlineData("receiver: pager", 0, "ok +notification +after .* sent by webhook")]
     [InlineData("receiver: 'null'", 1, "FAILED +receiver .* null, which notifies nobody")]
     [InlineData("receiver: pager, mute_time_intervals: [always]", 1, "FAILED +routes .* time interval always")]
-    [InlineData("receiver: broken", 1, "FAILED +notification .* attempts? failed")]
     [InlineData("receiver: chat", 0, "not confirmed: .* may have been about Other")]
     [InlineData("receiver: pager, group_wait: 1h", 0, "not confirmed: the group_wait of 1h")]
     [InlineData("receiver: pager, group_by: [namespace]", 0, @"grouping .*\n.*group_by: \[alertname, cluster\]")]
@@ -30,7 +38,13 @@ public sealed class LastHopTests
               group_by: [alertname]
               group_wait: 1s
               routes: [{ matchers: ['severity=~"page|critical"'], {{route}} }]
-            time_intervals: [{ name: always, time_intervals: [{ weekdays: ['sunday:saturday'] }] }]
+            time_intervals:
+            - name: always
+              time_intervals:
+              - weekdays: ['sunday:saturday']
+                months: ['january:december']
+                days_of_month: ['1:-1']
+                times: [{ start_time: '00:00', end_time: '24:00' }]
             receivers:
             - { name: 'null' }
             - { name: chat, slack_configs: [{ api_url: '{{receiver.Url}}/' }] }

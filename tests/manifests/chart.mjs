@@ -282,6 +282,21 @@ describe("rules", () => {
     assert.deepEqual([sending.rules, sending.rules_file], [undefined, "clustermgr.rules.yaml"]);
   });
 
+  test("an older image, and rules.ownTicketNames, get a rules file instead of the block", () => {
+    const hasBlock = (values) => "rules" in parse(exporterFiles(render(values))["exporter.yaml"])[0];
+    const rules = { profile: "compact" };
+    const tags = ["1.6.0", "v1.5.0-site", "1.7.0", "1.10.0", "latest"];
+    assert.deepEqual(tags.map((tag) => hasBlock({ rules, image: { tag } })), [false, false, true, true, true]);
+    assert.equal(hasBlock({ rules: { ...rules, ownTicketNames: true }, config: { rules } }), false);
+    assertRejected({ rules: { ...rules, drop: ["MemberDown"] }, image: { tag: "1.6.0" } }, /needs an image of 1.7.0/);
+  });
+
+  test("the exporter, and not Prometheus, applies the delay of all tickets", () => {
+    const rules = { profile: "compact", set: { Ticket: { for: "1w" }, MemberDown: { for: 0 } } };
+    const config = parse(exporterFiles(render({ rules }))["exporter.yaml"])[0];
+    assert.deepEqual([config.rules, config.rules_file], [rules, undefined]);
+  });
+
   test("a change that would keep the exporter from starting is rejected", () => {
     const changing = (set) => ({ rules: { profile: "compact", set } });
     assertRejected(changing({ MemberDown: { severity: "critical" } }), /all tickets have the severity/);

@@ -43,6 +43,7 @@ persistence:
 rules:
   profile: classic # use compact for a new site
   watchdog: false # adds it to the compact rules
+  ownTicketNames: false # true: /api/v1/alerts names each ticket of the compact rules as the chart of 1.6.0 did
   set: {} # for example { MemberDown: { for: 15m }, WritableSpaceRunway: { days: 60 } }
   drop: [] # for example [TaskSwitchOff]
   severity: {} # for example { page: critical, ticket: warning }

@@ -2,6 +2,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: clustermgr
+  labels: { clustermgr-exporter: sidecar }
 spec:
   template:
     metadata:

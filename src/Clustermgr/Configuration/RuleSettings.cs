@@ -1,13 +1,13 @@
 namespace Clustermgr.Configuration;
 
 /// <summary>The block rules of the configuration: which built-in rules apply, with which changes.</summary>
-public sealed record RuleSettings(bool IsCompact, ImmutableArray<RuleChange> Changes)
+public sealed record RuleSettings(RuleProfile Profile, ImmutableArray<RuleChange> Changes)
 {
-    public static readonly RuleSettings Default = new(IsCompact: false, []);
+    public static readonly RuleSettings Default = new(RuleProfile.Unnamed, []);
 
-    public bool Equals(RuleSettings? other) => IsCompact == other?.IsCompact && Changes.SequenceEqual(other.Changes);
+    public bool Equals(RuleSettings? other) => Profile == other?.Profile && Changes.SequenceEqual(other.Changes);
 
-    public override int GetHashCode() => HashCode.Combine(IsCompact, Changes.Length);
+    public override int GetHashCode() => HashCode.Combine(Profile, Changes.Length);
 }
 
 /// <param name="Origin">The key or the flag that asks for the change, for messages.</param>

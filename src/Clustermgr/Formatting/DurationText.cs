@@ -7,6 +7,8 @@ public static partial class DurationText
 
     private static readonly (string Unit, long Milliseconds)[] Units =
     [
+        ("y", 31_536_000_000),
+        ("w", 604_800_000),
         ("d", 86_400_000),
         ("h", 3_600_000),
         ("m", 60_000),
@@ -28,8 +30,10 @@ public static partial class DurationText
         return error.Length > 0 ? null : TimeSpan.FromMilliseconds(milliseconds!.Value);
     }
 
+    /// <summary>Accepts every duration of Prometheus and Alertmanager, including a bare 0.</summary>
     public static TimeSpan? ParseUnbounded(string text) =>
-        Milliseconds(text) is { } milliseconds && milliseconds <= TimeSpan.MaxValue.TotalMilliseconds / 2
+        Milliseconds(text == "0" ? "0s" : text) is { } milliseconds
+        && milliseconds <= TimeSpan.MaxValue.TotalMilliseconds / 2
             ? TimeSpan.FromMilliseconds(milliseconds)
             : null;
 
@@ -42,7 +46,7 @@ public static partial class DurationText
             return "0s";
         }
         var text = new StringBuilder();
-        foreach (var (unit, milliseconds) in Units)
+        foreach (var (unit, milliseconds) in Units.SkipWhile(unit => unit.Unit != "d"))
         {
             if (rest >= milliseconds)
             {
@@ -78,7 +82,10 @@ public static partial class DurationText
                 .Sum(part => long.Parse(part.Second.Value, CultureInfo.InvariantCulture) * part.First.Milliseconds)
             : null;
 
-    /// <summary>Matches the units in descending order. Nine digits at most keep the sum from overflowing.</summary>
-    [GeneratedRegex(@"^(?:([0-9]{1,9})d)?(?:([0-9]{1,9})h)?(?:([0-9]{1,9})m)?(?:([0-9]{1,9})s)?(?:([0-9]{1,9})ms)?\z")]
+    /// <summary>Matches the units in descending order. The limits on digits keep the sum from overflowing.</summary>
+    [GeneratedRegex(
+        @"^(?:([0-9]{1,6})y)?(?:([0-9]{1,9})w)?"
+            + @"(?:([0-9]{1,9})d)?(?:([0-9]{1,9})h)?(?:([0-9]{1,9})m)?(?:([0-9]{1,9})s)?(?:([0-9]{1,9})ms)?\z"
+    )]
     private static partial Regex Pattern();
 }

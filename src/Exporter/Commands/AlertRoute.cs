@@ -18,9 +18,10 @@ internal sealed class AlertRoute(YamlNode node, AlertRoute? parent = null)
     public TimeSpan Interval =>
         node.Find("group_interval")?.ToDuration() ?? parent?.Interval ?? TimeSpan.FromMinutes(5);
 
-    /// <summary>The time intervals that can mute this route. They are not inherited.</summary>
-    public ImmutableArray<string> TimeIntervals =>
-        [.. node.GetTexts("mute_time_intervals"), .. node.GetTexts("active_time_intervals")];
+    // Time intervals are not inherited.
+    public ImmutableArray<string> MuteIntervals => node.GetTexts("mute_time_intervals");
+
+    public ImmutableArray<string> ActiveIntervals => node.GetTexts("active_time_intervals");
 
     public List<AlertRoute> Children =>
         LazyInitializer.EnsureInitialized(

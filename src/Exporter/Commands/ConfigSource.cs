@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
@@ -21,7 +22,7 @@ internal sealed record ConfigSource(string? File, UrlSource? Urls)
     public FlagValue? Rules { get; init; }
 
     /// <summary>What --rules.profile says; null if it is not given.</summary>
-    public bool? IsCompact { get; init; }
+    public RuleProfile? Profile { get; init; }
 
     /// <summary>Where commands on this machine reach the serving exporter; null in other commands.</summary>
     public string? Exporter { get; init; }
@@ -31,7 +32,7 @@ internal sealed record ConfigSource(string? File, UrlSource? Urls)
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)
     {
         var loaded = File is not null ? ConfigLoader.Load(File, environment) : Urls!.Load(environment);
-        loaded = IsCompact is { } isCompact ? RulesReader.OverrideProfile(loaded, isCompact) : loaded;
+        loaded = Profile is { } profile ? RulesReader.OverrideProfile(loaded, profile) : loaded;
         loaded = CustomRules.Check(Rules is { } rules ? RulesReader.Override(loaded, rules) : loaded);
         return NameExporter(Shard?.SelectClusters(loaded) ?? loaded);
     }

@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands;
@@ -158,7 +159,7 @@ internal sealed class SourceFlags
 
         var source = new UrlSource(urls, values.MachineName) { Settings = Settings(values) };
         var rules = values.Text(_rules);
-        var isCompact = ReadIsCompact(values);
+        var profile = ReadProfile(values);
         if (urls.Length > 0)
         {
             if (!_isOneOff && File.Exists(defaultFile))
@@ -170,7 +171,7 @@ internal sealed class SourceFlags
             return new ConfigSource(null, source)
             {
                 Rules = rules,
-                IsCompact = isCompact,
+                Profile = profile,
                 Origin = urls[0].Origin,
             };
         }
@@ -187,14 +188,14 @@ internal sealed class SourceFlags
                 ? new ConfigSource(file.Text, null)
                 {
                     Rules = rules,
-                    IsCompact = isCompact,
+                    Profile = profile,
                     Origin = $"{file.Text} ({file.Origin})",
                 }
             : File.Exists(defaultFile) || IsAccessDenied(defaultFile)
                 ? new ConfigSource(defaultFile, null)
                 {
                     Rules = rules,
-                    IsCompact = isCompact,
+                    Profile = profile,
                     Origin = defaultFile,
                     IsDefault = true,
                 }
@@ -236,5 +237,5 @@ internal sealed class SourceFlags
         return (key, Flag.Text($"{name}={value}", $"{description}. Example: {name}={example}"));
     }
 
-    public bool? ReadIsCompact(FlagValues values) => values.Read<bool?>(_profile, RulesReader.ParseIsCompact);
+    public RuleProfile? ReadProfile(FlagValues values) => values.Read<RuleProfile?>(_profile, RuleProfile.Parse);
 }

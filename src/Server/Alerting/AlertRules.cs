@@ -1,4 +1,5 @@
 using Clustermgr.Analysis;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Polling;
@@ -21,13 +22,10 @@ internal sealed record AlertRules : RuleSet
     /// <summary>The metric families of a cluster that these rules read.</summary>
     public ImmutableArray<FamilyRenderer<ClusterAnalysis>> ClusterFamilies { get; }
 
-    public bool IsCompact { get; init; }
+    public RuleProfile Profile { get; init; } = RuleProfile.Classic;
 
-    /// <summary>Null unless rules.profile is compact: otherwise each ticket is sent under its own name.</summary>
-    public TicketDelivery? Tickets { get; init; }
-
-    /// <summary>Whether the configuration says nothing about rules.</summary>
-    public bool AreBuiltIn { get; init; }
+    /// <summary>The rules whose alerts are sent as ClustermgrTicket.</summary>
+    public TicketDelivery Tickets { get; init; } = TicketDelivery.None;
 
     public ImmutableArray<string> PageSeverities { get; init; } = ["page"];
 
@@ -51,7 +49,7 @@ internal sealed record AlertRules : RuleSet
         {
             PageSeverities = PageSeverities,
             Failure = Failure,
-            AreBuiltIn = AreBuiltIn,
+            Profile = Profile,
             Tickets = Tickets,
             PagesWithoutFor = PagesWithoutFor,
         };

@@ -166,8 +166,7 @@ internal sealed class ClusterRuleEvaluator(
             Failures.Select(failure => $"{failure.Key}: {failure.Value}").FirstOrDefault(Rules.Failure)
         )
         {
-            AreRulesBuiltIn = Rules.AreBuiltIn,
-            IsCompactProfile = Rules.Tickets is not null,
+            Profile = Rules.Profile,
             PagesWithoutFor = Rules.PagesWithoutFor,
         };
 
@@ -180,8 +179,8 @@ internal sealed class ClusterRuleEvaluator(
             .Select(alert => CreateAlert(alert, at, wall));
 
     public ImmutableSortedDictionary<string, string> GetSentLabels(ActiveAlert alert) =>
-        Rules.Tickets is { } tickets && tickets.Rules.Contains(alert.Rule.Name)
-            ? tickets.GetLabels(alert, GetSubject(GetSubjectLabels(alert)))
+        Rules.Tickets.Rules.Contains(alert.Rule.Name)
+            ? Rules.Tickets.GetLabels(alert, GetSubject(GetSubjectLabels(alert)))
             : alert.SortedLabels;
 
     public void Prune() => Store.Forget(_readers.GetLookbackSeconds, Active.Select(alert => alert.Labels));

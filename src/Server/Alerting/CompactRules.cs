@@ -6,7 +6,6 @@ namespace ClustermgrExporter.Alerting;
 /// <summary>The rules that only deliver the exporter's pages and tickets.</summary>
 internal static class CompactRules
 {
-    public const string File = "clustermgr-compact.rules.yaml";
     public const string TicketAlert = "ClustermgrTicket";
 
     /// <summary>Rules that only Prometheus needs.</summary>
@@ -19,8 +18,6 @@ internal static class CompactRules
         from name in (string[])["watched:bool", "unwatched:bool", "unwatched:count"]
         select $"{level}:clustermgr_{name}",
     ];
-
-    public static string ReadText() => EmbeddedFile.Read(File);
 
     /// <summary>The compact rules deliver tickets, but do not decide them. So an exporter that evaluates them also
     /// needs the built-in ticket rules.</summary>

@@ -34,7 +34,7 @@ internal static partial class CustomRules
         WarnAboutSeverities(rules, config, ofFile);
         if (config.Rules is not null)
         {
-            WarnAboutGaps(rules, ofFile);
+            WarnAboutGaps(rules, rules.Profile.GetPrintCommand(loaded.File, config.Rules.Path), ofFile);
         }
         ConfigResult[] results = [loaded, ofBlock.ToResult(config), ofFile.ToResult(config)];
         return loaded with
@@ -52,13 +52,13 @@ internal static partial class CustomRules
     {
         var settings = config.RuleSettings;
         var editor = new RuleEditor(
-            settings.IsCompact,
+            settings.Profile,
             (change, text) => ofBlock.Error(change.Line, text),
             (change, text) => ofBlock.Warning(change.Line, text)
         );
         foreach (var change in settings.Changes)
         {
-            if (config.Rules is not null && !editor.IsTicket(change.Alert))
+            if (config.Rules is not null && !editor.IsForExporter(change))
             {
                 ofBlock.Error(change.Line, $"{change.Origin} has no effect beside a rules file; remove one of the two");
             }
@@ -67,9 +67,13 @@ internal static partial class CustomRules
         var rules = Parse(
             config.Rules?.Text ?? $"{editor.Rules}",
             ofFile,
-            settings.IsCompact ? editor.ParseTickets() : null
+            settings.Profile == RuleProfile.Compact ? editor.ParseTickets() : null
         );
-        if (settings.IsCompact && config.Rules is not null && rules.All.Any(ClassicPages.IsOwnAlert))
+        if (
+            settings.Profile == RuleProfile.Compact
+            && config.Rules is not null
+            && rules.All.Any(ClassicPages.IsOwnAlert)
+        )
         {
             ofFile.Error(0, "has the classic rules, but the profile is compact; remove rules_file");
         }
@@ -82,7 +86,7 @@ internal static partial class CustomRules
     {
         var read = new List<(YamlNode Node, Rule Rule)>();
         var skipped = new SortedDictionary<int, (string Name, string Reason)>();
-        var found = FindRules(YamlTree.Parse(WithoutTargetLabels(text), problems, isRules: true)).ToList();
+        var found = RuleTexts.FindRules(YamlTree.Parse(WithoutTargetLabels(text), problems, isRules: true)).ToList();
         foreach (var group in found.Select(entry => entry.Group).DistinctBy(group => group.Line))
         {
             foreach (var key in IgnoredGroupKeys.Where(key => group.Find(key) is { Text: not ("0" or "0s") }))
@@ -106,6 +110,10 @@ internal static partial class CustomRules
             }
         }
         var tickets = read.Find(entry => entry.Rule.Name == CompactRules.TicketAlert).Rule;
+        if (tickets?.For + tickets?.KeepFiringFor > TimeSpan.Zero)
+        {
+            problems.Warning(0, "only Prometheus obeys the durations of ClustermgrTicket; move them to rules.set");
+        }
         read.RemoveAll(entry => CompactRules.NotEvaluated.Contains(entry.Rule.Name));
         var shipped = FindShipped(read.ConvertAll(entry => entry.Rule), skipped.Values.Select(entry => entry.Name));
         var empty = SkipUnknown(read, skipped, shipped);
@@ -119,7 +127,7 @@ internal static partial class CustomRules
             problems.Warning(
                 0,
                 $"this exporter has no series {string.Join(", ", empty)}, and treats it as empty; if the rules "
-                    + "are newer than the exporter, install those that it prints: clustermgr-exporter rules"
+                    + $"are newer than the exporter, install those that it prints: {RuleProfile.PrintCommand}"
             );
         }
 
@@ -129,8 +137,13 @@ internal static partial class CustomRules
             : [.. CompactRules.SelectTickets(profileTickets ?? DirectRules.LoadShipped(), own, tickets.Severity)];
         var rules = new AlertRules([.. own, .. added])
         {
-            IsCompact = tickets is not null || profileTickets is not null,
-            Tickets = profileTickets is null ? null : new(tickets?.Labels ?? [], [.. added.Select(rule => rule.Name)]),
+            Profile =
+                profileTickets is not null ? RuleProfile.Compact
+                : tickets is not null ? RuleProfile.CompactFile
+                : RuleProfile.Classic,
+            Tickets = profileTickets is null
+                ? TicketDelivery.None
+                : new(tickets?.Labels ?? [], [.. added.Select(rule => rule.Name)]),
             Failure = skipped
                 .Values.Where(entry => shipped.Contains(entry.Name))
                 .Select(entry => $"{entry.Name} cannot be evaluated: {entry.Reason}")
@@ -145,7 +158,7 @@ internal static partial class CustomRules
         {
             problems.Error(
                 0,
-                "holds none of this program's alerts; print them with clustermgr-exporter rules, and add yours"
+                $"holds none of this program's alerts; print them with {RuleProfile.PrintCommand}, and add yours"
             );
         }
         return rules;
@@ -252,24 +265,19 @@ internal static partial class CustomRules
     }
 
     /// <summary>Warns about a truncated or outdated rules file.</summary>
-    private static void WarnAboutGaps(AlertRules rules, ConfigProblems problems)
+    private static void WarnAboutGaps(AlertRules rules, string printCommand, ConfigProblems problems)
     {
-        if (!rules.IsCompact && !rules.All.Any(DirectRules.IsWatchdog))
+        var fix = $"print it again with: {printCommand}";
+        if (rules.Profile == RuleProfile.Classic && !rules.All.Any(DirectRules.IsWatchdog))
         {
             problems.Warning(
                 0,
-                "ends without ClustermgrWatchdog, the last rule: if it was truncated, "
-                    + "alerts are missing; print it again "
-                    + "with clustermgr-exporter rules, and add yours"
+                $"ends without ClustermgrWatchdog, the last rule: if it was truncated, alerts are missing; {fix}"
             );
         }
         else if (!(rules.Version >= DirectRules.LoadShipped().Version))
         {
-            problems.Warning(
-                0,
-                "is older than this exporter: alerts are missing, or cannot fire; print the current rules with "
-                    + "clustermgr-exporter rules, and add yours"
-            );
+            problems.Warning(0, $"is older than this exporter: alerts are missing, or cannot fire; {fix}");
         }
     }
 
@@ -283,12 +291,6 @@ internal static partial class CustomRules
         "info",
         "none",
     };
-
-    /// <summary>Returns each rule with its group, from a Prometheus rules file or a PrometheusRule resource.</summary>
-    private static IEnumerable<(YamlNode Rule, YamlNode Group)> FindRules(YamlNode? root) =>
-        ((root?.Find("spec") ?? root)?.Find("groups")?.Items ?? []).SelectMany(group =>
-            (group.Find("rules")?.Items ?? []).Select(rule => (rule, group))
-        );
 
     /// <summary>Returns why the rule cannot be evaluated per cluster or on the exporter's series; null if it
     /// can.</summary>

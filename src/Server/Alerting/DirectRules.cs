@@ -23,9 +23,9 @@ internal static class DirectRules
     /// <summary>The value of the cluster label on alerts that are not about a single cluster.</summary>
     public const string AllClusters = "all clusters";
 
-    public const string ShippedFile = "clustermgr.rules.yaml";
-
-    private static readonly Lazy<AlertRules> Shipped = new(() => AlertRules.Parse(ReadShippedText(), ShippedFile));
+    private static readonly Lazy<AlertRules> Shipped = new(() =>
+        AlertRules.Parse(RuleProfile.Classic.ReadRules(), RuleProfile.Classic.File)
+    );
 
     public static AlertRules LoadShipped() => Shipped.Value;
 
@@ -35,10 +35,15 @@ internal static class DirectRules
     {
         var problems = new ConfigProblems(config.Rules?.Path ?? "");
         var areBuiltIn = config.Rules is null && config.RuleSettings == RuleSettings.Default;
-        var rules = areBuiltIn ? LoadShipped() : CustomRules.Load(config, problems, new(""));
+        var rules = areBuiltIn
+            ? LoadShipped() with
+            {
+                Profile = RuleProfile.Unnamed,
+            }
+            : CustomRules.Load(config, problems, new(""));
         skipped = problems.ToResult(null).Warnings.Length;
         var pages =
-            from rule in config.RuleSettings.IsCompact ? rules.All : []
+            from rule in rules.Profile == RuleProfile.Compact ? rules.All : []
             where Enum.TryParse<PageKind>(rule.ShortName, out _) && config.PageSeverities.Contains(rule.Severity)
             select new Alert(rule.ShortName, Severity.Page, "", "")
             {
@@ -47,15 +52,8 @@ internal static class DirectRules
                     .Labels.ToImmutableSortedDictionary(StringComparer.Ordinal)
                     .SetItem("alertname", rule.Name),
             };
-        return rules with
-        {
-            PageSeverities = config.PageSeverities,
-            AreBuiltIn = areBuiltIn,
-            PagesWithoutFor = [.. pages],
-        };
+        return rules with { PageSeverities = config.PageSeverities, PagesWithoutFor = [.. pages] };
     }
-
-    public static string ReadShippedText() => EmbeddedFile.Read(ShippedFile);
 
     /// <summary>Selects the alerts about a cluster, and only the recording rules that they need.</summary>
     public static AlertRules SelectClusterRules(AlertRules rules)

@@ -35,7 +35,8 @@ internal sealed class RuleSelection
             return this;
         }
         var next = new RuleSelection(config);
-        return config.Rules is not null && HasWatchdog && !next.HasWatchdog && (All.IsCompact || !next.All.IsCompact)
+        var isSameProfile = All.Profile.Shipped == next.All.Profile.Shipped;
+        return config.Rules is not null && HasWatchdog && !next.HasWatchdog && isSameProfile
             ? throw new InvalidDataException(
                 $"{config.Rules?.Path} ends without ClustermgrWatchdog, the last rule, "
                     + "and may be truncated; restart the "

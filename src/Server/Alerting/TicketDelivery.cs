@@ -7,6 +7,8 @@ namespace ClustermgrExporter.Alerting;
 /// <param name="Rules">The names of the rules that decide tickets.</param>
 internal sealed record TicketDelivery(ImmutableArray<KeyValuePair<string, string>> Labels, HashSet<string> Rules)
 {
+    public static readonly TicketDelivery None = new([], []);
+
     public ImmutableSortedDictionary<string, string> GetLabels(ActiveAlert ticket, string subject) =>
         new Dictionary<string, string>(Labels)
         {

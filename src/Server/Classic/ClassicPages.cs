@@ -20,7 +20,4 @@ internal static class ClassicPages
                     Value: not ("quorum_lost" or "peer_away" or "member_unwatched" or "voter_mismatch")
                 }
         );
-
-    public static bool AreRoutedBy(string alertmanagerYaml) =>
-        alertmanagerYaml.Contains("Outage", StringComparison.Ordinal);
 }

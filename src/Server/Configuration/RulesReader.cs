@@ -12,8 +12,7 @@ internal static class RulesReader
         var full = Path.GetFullPath(Path.Combine(folder, path));
         var file = FileText.Read(full, MaxBytes);
         error = file.Text is null
-            ? $"{Quoted.From(path)}: {file.Problem}; make it with: "
-                + $"clustermgr-exporter rules --output={ShellText.Quote(path)}"
+            ? $"{Quoted.From(path)}: {file.Problem}; restore it, or set rules.profile instead of a rules file"
             : "";
         return file.Text is { } text ? new(full, text) : null;
     }
@@ -24,7 +23,7 @@ internal static class RulesReader
         {
             return RuleSettings.Default;
         }
-        var isCompact = rules.Parse<bool?>("profile", ParseIsCompact) ?? false;
+        var profile = rules.Parse<RuleProfile?>("profile", RuleProfile.Parse) ?? RuleProfile.Unnamed;
         List<RuleChange> changes = [];
         var set = rules.Section("set");
         foreach (var alert in set?.TakeKeys() ?? [])
@@ -35,31 +34,25 @@ internal static class RulesReader
                 changes.Add(new(keys!.GetPath(key), alert, key, keys.Text(key) ?? "") { Line = keys.GetLine(key) });
             }
         }
-        foreach (var alert in rules.Texts("drop"))
+        foreach (var alert in rules.Texts("drop").DistinctBy(name => Regex.Replace(name, "^Clustermgr", "")))
         {
             changes.Add(new(rules.GetPath("drop"), alert) { Line = rules.GetLine("drop") });
         }
-        return new(isCompact, [.. changes]);
+        return new(profile, [.. changes]);
     }
 
     /// <summary>Replaces the configured profile with that of the command line.</summary>
-    public static ConfigResult OverrideProfile(ConfigResult loaded, bool isCompact) =>
+    public static ConfigResult OverrideProfile(ConfigResult loaded, RuleProfile profile) =>
         loaded with
         {
             Config = loaded.Config is { } config
                 ? config with
                 {
-                    RuleSettings = config.RuleSettings with { IsCompact = isCompact },
+                    RuleSettings = config.RuleSettings with { Profile = profile },
                 }
                 : null,
-            Reload = loaded.Reload is { } again ? () => OverrideProfile(again(), isCompact) : null,
+            Reload = loaded.Reload is { } again ? () => OverrideProfile(again(), profile) : null,
         };
-
-    public static bool? ParseIsCompact(string profile, out string error)
-    {
-        error = profile is "compact" or "classic" ? "" : $"is {Quoted.From(profile)}; write compact or classic";
-        return profile == "compact";
-    }
 
     /// <summary>Replaces the configured rules file with the file given on the command line.</summary>
     public static ConfigResult Override(ConfigResult loaded, FlagValue path)

@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
@@ -7,7 +8,8 @@ namespace ClustermgrExporter.Configuration;
 /// duplicate key, expands alias bombs and overflows the stack on deep nesting.</summary>
 internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAliases)
 {
-    private const int MaxLevels = 16;
+    /// <summary>The files of other programs can be deep: each nested route of Alertmanager takes two levels.</summary>
+    private readonly int _maxLevels = hasAliases ? 128 : 16;
 
     private readonly Parser _parser = new(new StringReader(text));
 
@@ -77,7 +79,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
             }
             var source = _anchored is null
                 ? "start from exporter.example.yaml"
-                : "make it with: clustermgr-exporter rules";
+                : $"make it with: {RuleProfile.PrintCommand}";
             problems.Error(1, $"the file is empty; {source}");
             return null;
         }
@@ -97,7 +99,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
     {
         var start = _parser.Consume<ParsingEvent>();
         var line = GetLine(start);
-        if (level > MaxLevels)
+        if (level > _maxLevels)
         {
             throw new YamlException(start.Start, start.End, YamlSyntax.TooDeep);
         }

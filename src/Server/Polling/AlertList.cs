@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Polling;
 
@@ -14,9 +15,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
     /// pending.</summary>
     public bool IsOneOffCheck { get; init; }
 
-    public bool AreRulesBuiltIn { get; init; }
-
-    public bool IsCompactProfile { get; init; }
+    public RuleProfile Profile { get; init; } = RuleProfile.Classic;
 
     /// <summary>An alert without a subject for each page whose delay runs in the analysis, not in its rule.</summary>
     public ImmutableArray<Alert> PagesWithoutFor { get; init; } = [];

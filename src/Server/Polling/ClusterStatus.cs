@@ -3,6 +3,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 
@@ -69,7 +70,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     /// <summary>Without a profile, the rules of Prometheus are unknown, so the pages of the analysis decide.</summary>
     private bool IsPaging =>
-        Evaluated is { AreRulesBuiltIn: true }
+        Evaluated?.Profile == RuleProfile.Unnamed
             ? !Analysis.Paging.Open.IsEmpty || Alerts.Any(alert => alert.IsFiring && alert.Traits.PagesWithoutPager)
             : Counts.FiringPages > 0;
 

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 
@@ -23,7 +24,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Unknown, worst ?? UiMessages.Undetermined(reason));
         }
-        var isUrgent = status is { Evaluated.IsCompactProfile: true, Incidents: [{ IsUrgent: true }, ..] };
+        var isUrgent = status.Evaluated?.Profile == RuleProfile.Compact && status.Incidents is [{ IsUrgent: true }, ..];
         if (alerts.IsEmpty && !isUrgent && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
             // A pending alert is a finding, also for the exit code of status, however long it still waits.

@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Polling;
 
 /// <summary>A ticket as it is exported for the compact rules.</summary>
@@ -18,7 +20,7 @@ internal sealed record Ticket(Alert Alert, DateTimeOffset TakenAt)
         [
             .. alerts
                 .Alerts.Where(alert =>
-                    alerts.IsCompactProfile
+                    alerts.Profile == RuleProfile.Compact
                         ? alert.SentLabels.ContainsKey("ticket")
                         : alert.Traits.IsDeliveredAsTicket(alert.Severity)
                 )

@@ -25,7 +25,7 @@ public sealed class CustomRulesTests : IDisposable
     [Fact]
     public void TheShippedRulesAreAllEvaluated()
     {
-        var (rules, problems) = Parse(DirectRules.ReadShippedText());
+        var (rules, problems) = Parse(RuleProfile.Classic.ReadRules());
         Assert.Empty(problems.Warnings);
         Assert.Empty(problems.Errors);
         Assert.Equal(DirectRules.LoadShipped().All.Length, rules.All.Length);

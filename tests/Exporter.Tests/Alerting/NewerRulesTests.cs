@@ -53,7 +53,7 @@ public sealed class NewerRulesTests
 
     private static string Edit(string old, string edited)
     {
-        var text = DirectRules.ReadShippedText();
+        var text = RuleProfile.Classic.ReadRules();
         Assert.Contains(old, text, StringComparison.Ordinal);
         return text.Replace(old, edited, StringComparison.Ordinal);
     }

@@ -64,6 +64,9 @@ public sealed class RulesBlockTests : IDisposable
     [InlineData("rules: { profile: compact, set: { Ticket: { severity: info } } }", "ClustermgrTicket info")]
     [InlineData("rules: { profile: compact, set: { MemberDown: { for: 1h } } }", "")]
     [InlineData("rules: { profile: compact, drop: [MemberDown] }", "")]
+    [InlineData("rules: { profile: compact, drop: [MemberDown, ClustermgrMemberDown] }", "")]
+    [InlineData("rules: { profile: compact, set: { Ticket: { for: 1w } } }", "")]
+    [InlineData("rules: { profile: compact, set: { Ticket: { for: 0 } } }", "ClustermgrTicket warning")]
     public void OnlyTheBlockRenamesOrChangesATicket(string settings, string expected)
     {
         var firing = Play(settings, 9, "kill 3").Alerts.Where(alert => alert is { IsFiring: true, Name: "MemberDown" });
@@ -96,7 +99,7 @@ public sealed class RulesBlockTests : IDisposable
     [InlineData("disk 5 repairing", "")]
     public void AOneOffCheckNamesThePageThatThePagerWillShow(string fault, string page)
     {
-        var fixture = new StatusCliFixture { Rules = new(IsCompact: true, []) };
+        var fixture = new StatusCliFixture { Rules = new(RuleProfile.Compact, []) };
         using var cluster = fixture.Simulated();
         SimulatorCommands.Execute(cluster, fault);
         fixture.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -119,7 +122,10 @@ public sealed class RulesBlockTests : IDisposable
     [Fact]
     public void RulesPrintsTheSideOfPrometheus()
     {
-        var file = Write("rules: { profile: compact, set: { DiskBroken: { severity: warning } }, drop: [MemberDown] }");
+        var file = Write(
+            "rules: { profile: compact, set: { DiskBroken: { severity: warning }, Ticket: { for: 1h } }, "
+                + "drop: [MemberDown] }"
+        );
 
         var (exit, output, _) = CommandOutput.Run("rules", $"--config.file={file}");
 
@@ -141,7 +147,7 @@ public sealed class RulesBlockTests : IDisposable
 
     private string Write(string settings)
     {
-        _folder.Write("compact.yaml", CompactRules.ReadText());
+        _folder.Write("compact.yaml", RuleProfile.Compact.ReadRules());
         return _folder.Write("exporter.yaml", $"clusters: [{{ name: prod, beside: http://127.0.0.1:1 }}]\n{settings}");
     }
 

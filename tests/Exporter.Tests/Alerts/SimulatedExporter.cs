@@ -12,7 +12,7 @@ internal sealed class SimulatedExporter
     private static readonly HashSet<string> ReadMetrics = [.. Rules.Shipped.Metrics, .. Rules.Compact.Metrics];
 
     private static readonly AlertRules TicketRules = new RuleSelection(
-        new() { Clusters = [], RuleSettings = new(IsCompact: true, []) }
+        new() { Clusters = [], RuleSettings = new(RuleProfile.Compact, []) }
     ).ClusterRules;
 
     private readonly string _instance;

@@ -105,7 +105,7 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
     {
         folder.Write(
             "newer.yaml",
-            DirectRules.ReadShippedText().Replace("changes(", "future(", StringComparison.Ordinal)
+            RuleProfile.Classic.ReadRules().Replace("changes(", "future(", StringComparison.Ordinal)
         );
 
         var (exitCode, _, error) = Run("rules_file: newer.yaml\nclusters: [{ name: a, members: ['http://a:1'] }]");

@@ -32,7 +32,7 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     public void ExampleConfigUsesTheDefaultValues()
     {
         var config = ConfigLoader.Load(Locate(), new Dictionary<string, string>()).Config!;
-        var defaults = new ExporterConfig { Clusters = config.Clusters, RuleSettings = new(IsCompact: true, []) };
+        var defaults = new ExporterConfig { Clusters = config.Clusters, RuleSettings = new(RuleProfile.Compact, []) };
         Assert.Equal(defaults, config);
     }
 

@@ -104,7 +104,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     [Fact]
     public void RulesThatUseNewSeriesRequireAHigherRulesVersion()
     {
-        var rules = DirectRules.ReadShippedText();
+        var rules = RuleProfile.Classic.ReadRules();
         var released = Lines("rules-inputs.txt");
         var added = Regex
             .Matches(rules, @"(?<![:\w])clustermgr_\w+(?![:\w])|(?<=condition=~?\\?"")[a-z_|]+")

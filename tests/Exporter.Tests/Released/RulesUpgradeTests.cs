@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Tests.Released;
 public sealed class RulesUpgradeTests
 {
     private static readonly AlertRules Released = AlertRules.Parse(
-        File.ReadAllText(ReleasedTests.GetPath("compact-rules-8c68b0d7.yaml")),
+        File.ReadAllText(ReleasedTests.GetPath("1.5.0/init/clustermgr.rules.yaml")),
         "1.5.0"
     );
 

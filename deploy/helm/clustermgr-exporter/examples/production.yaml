@@ -1,4 +1,5 @@
 # A cluster with authentication, a persistent history, a NetworkPolicy, and rules adapted to the site.
+#   kubectl get namespace monitoring || kubectl create namespace monitoring
 #   kubectl create secret generic clustermgr-secrets -n monitoring --from-file=clustermgr=FILE_WITH_THE_SECRET
 image: { repository: registry.example.com/clustermgr-exporter }
 config:

@@ -46,7 +46,7 @@
 
 {{- range concat (keys ($changes.set | default dict)) ($changes.drop | default list) }}
   {{- if not (hasKey $alerts (trimPrefix "Clustermgr" .)) }}
-    {{- fail (printf "rules: there is no alert %q; `clustermgr-exporter rules` prints all alerts" .) }}
+    {{- fail (printf "rules: there is no alert %q; the runbooks list all alerts" .) }}
   {{- end }}
 {{- end }}
 
@@ -60,7 +60,11 @@
     {{- else if and (eq $key "for") (eq $rule.alert "ClustermgrCommitWentBack") (ge (include "clustermgr-exporter.milliseconds" $value | int64) 3600000) }}
       {{- fail (printf "%s: the alert compares with the last hour, and would never fire" $path) }}
     {{- else if has $key (list "for" "keep_firing_for") }}
-      {{- $_ := set $rule $key (include "clustermgr-exporter.duration" (list $path $value)) }}
+      {{- $duration := include "clustermgr-exporter.duration" (list $path $value) }}
+      {{- /* With the block, the exporter adds the durations of Ticket to those of each ticket. */}}
+      {{- if not (and (eq $rule.alert "ClustermgrTicket") (include "clustermgr-exporter.writesBlock" $)) }}
+        {{- $_ := set $rule $key $duration }}
+      {{- end }}
     {{- else if eq $key "severity" }}
       {{- $_ := set $rule.labels "severity" (get $severities $value | default $value) }}
     {{- else if hasKey $known $key }}
@@ -167,9 +171,9 @@
 {{- end }}
 
 {{- define "clustermgr-exporter.milliseconds" -}}
-{{- $units := dict "d" 86400000 "h" 3600000 "m" 60000 "s" 1000 "ms" 1 }}
+{{- $units := dict "w" 604800000 "d" 86400000 "h" 3600000 "m" 60000 "s" 1000 "ms" 1 }}
 {{- $sum := 0 }}
-{{- range regexFindAll "[0-9]+[a-z]+" . -1 }}
+{{- range regexFindAll "[0-9]+[a-z]+" (print .) -1 }}
   {{- $sum = add $sum (mul (regexFind "[0-9]+" . | atoi) (get $units (regexFind "[a-z]+" .))) }}
 {{- end }}
 {{- $sum }}

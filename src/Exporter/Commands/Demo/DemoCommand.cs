@@ -18,7 +18,7 @@ internal static class DemoCommand
             {
                 var options = serve.Read(values);
                 var scenarios = simulation.Read(values);
-                var isCompact = serve.Source.ReadIsCompact(values) ?? false;
+                var profile = serve.Source.ReadProfile(values) ?? RuleProfile.Unnamed;
                 var warnings = values.Errors.Count > 0 ? [] : FlagValues.Take(values.Warnings);
                 return async ct =>
                 {
@@ -42,7 +42,7 @@ internal static class DemoCommand
                     var config = new ExporterConfig
                     {
                         Clusters = simulated.Clusters,
-                        RuleSettings = new(isCompact, []),
+                        RuleSettings = new(profile, []),
                         VolumeScanInterval = TimeSpan.FromMinutes(1), // scanning 100 simulated volumes is cheap
                     };
                     ServeCommand.LogStarting(log, "demo", config, warnings);

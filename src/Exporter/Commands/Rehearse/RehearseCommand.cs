@@ -83,7 +83,10 @@ internal static class RehearseCommand
             var simulator = SimulationFlags.CreateOptions(_scenario);
             var horizon = plan.Duration > MinHorizon ? plan.Duration.Value : MinHorizon;
             var fired = await Forecast.PredictAsync(_scenario, simulator, plan.Cluster, site, horizon);
-            var routes = site.Rules.IsCompact ? AlertmanagerRouting.Stock : AlertmanagerRouting.LoadShipped();
+            var routes =
+                site.Rules.Profile.Shipped == RuleProfile.Compact
+                    ? AlertmanagerRouting.Stock
+                    : AlertmanagerRouting.LoadShipped();
             var predicted = Expected(_ => true);
             var duration = plan.Duration ?? GetDefaultDuration(predicted);
             var expected = Expected(at => at < duration);

@@ -21,12 +21,12 @@ internal static class RulesCommand
         );
         var file = Flag.Text(
             "--config.file=FILE",
-            "Take profile, set and drop from the block rules of this file. Example: --config.file=exporter.yaml"
+            "Print the rules of this configuration of the exporter. Example: --config.file=exporter.yaml"
         );
         var profile = Flag.Word(
             "--profile=NAME",
-            "compact is for new sites; classic needs the example's inhibitions (default: classic). Example: "
-                + "--profile=compact",
+            "compact is for new sites (default: that of --config.file, else of the file at --output, else classic). "
+                + "Example: --profile=compact",
             ["classic", "compact"]
         );
         var watchdog = Flag.Switch(
@@ -71,17 +71,25 @@ internal static class RulesCommand
                     ", ",
                     RuleThresholds.All.Select(threshold => $"{threshold.Alert}.{threshold.Name} ({threshold.Bounds})")
                 )
-                + ".\n\nExit code: 0 printed or written, 1 the file cannot be written, 2 a flag is invalid.",
+                + ".\n\nExit code: 0 printed or written, 1 the file cannot be written, 2 a flag is invalid, "
+                + "or pages would lose their severity.",
             [file, profile, watchdog, .. flags.All, runbooks, dashboards, sets, drops, output],
             (values, session) =>
             {
                 var parse = values.Parse;
                 var options = flags.Read(values);
                 var (runbookUrl, dashboardUrl) = (Url(values, runbooks), Url(values, dashboards));
-                var settings = ReadSettings(values, file);
-                var isCompact = values.IsGiven(profile) ? values.Word(profile) == "compact" : settings.IsCompact;
+                var config = ReadConfig(values, file);
+                var replaced =
+                    parse.GetValue(output) is { } path && File.Exists(path) && new FileInfo(path).Length > 0
+                        ? RulesReader.Read(path, "", out _)
+                        : null;
+                var named = values.IsGiven(profile)
+                    ? RuleProfile.Parse(values.Word(profile) ?? "", out _)
+                    : FindProfile(config, replaced, values);
+                var chosen = named ?? RuleProfile.Classic;
                 var editor = new RuleEditor(
-                    isCompact,
+                    chosen,
                     (_, text) => values.Errors.Add(text),
                     (_, text) => values.Warnings.Add(text)
                 )
@@ -93,9 +101,9 @@ internal static class RulesCommand
                 rules.Change(block =>
                     block.WithSeverity(options.RenameShipped(block.Severity)).WithPageSeverity(options.Rename("page"))
                 );
-                foreach (var change in settings.Changes.Concat(ReadChanges(values, sets, drops)))
+                foreach (var change in (config?.RuleSettings.Changes ?? []).Concat(ReadChanges(values, sets, drops)))
                 {
-                    if (change.Line == 0 && editor.IsTicket(change.Alert))
+                    if (change.Line == 0 && editor.IsForExporter(change))
                     {
                         values.Errors.Add(
                             $"{change.Origin}: the exporter decides this ticket; change it under rules in its file"
@@ -120,9 +128,21 @@ internal static class RulesCommand
                     text = $"{CustomRules.SelectorComment}{string.Join(", ", selector.Labels)}\n{rules}";
                 }
                 text = options.Kubernetes?.Rule(text) ?? text;
+                if (config is not null)
+                {
+                    CheckEarlier([config.Rules, replaced], text, chosen, options, values);
+                }
                 return _ =>
                 {
-                    var exit = Print(text, parse.GetValue(output), session);
+                    var isKept =
+                        config is not null && replaced is not null && new EarlierRules(replaced, text).IsChanged;
+                    var exit = Print(text, parse.GetValue(output), isKept ? replaced : null, session);
+                    if (exit == ExitCodes.Done && config?.Rules is { } own && own != replaced && own.Text != text)
+                    {
+                        session.WriteError(
+                            $"The exporter reads its own rules_file. Run this again with --output={ShellText.Quote(own.Path)}"
+                        );
+                    }
                     if (exit == ExitCodes.Done && options.Severities.TryGetValue("page", out var pages))
                     {
                         session.Error.WriteLine(
@@ -130,7 +150,7 @@ internal static class RulesCommand
                                 + "Alertmanager. Those of alertmanager.example.yaml match page and critical."
                         );
                     }
-                    if (exit == ExitCodes.Done && !isCompact && !values.IsGiven(profile))
+                    if (exit == ExitCodes.Done && named is null)
                     {
                         session.Error.WriteLine("These are the classic rules. For a new site, use --profile=compact.");
                     }
@@ -141,7 +161,8 @@ internal static class RulesCommand
     }
 
     /// <param name="file">The output file; null to print to stdout.</param>
-    private static int Print(string text, string? file, AdminSession session)
+    /// <param name="backup">The changed rules that the output replaces; null if no copy is needed.</param>
+    private static int Print(string text, string? file, RulesFile? backup, AdminSession session)
     {
         if (file is null)
         {
@@ -150,6 +171,11 @@ internal static class RulesCommand
         }
         try
         {
+            if (backup is not null)
+            {
+                AtomicFile.Write($"{file}.previous", Encoding.UTF8.GetBytes(backup.Text));
+                session.WriteError($"the replaced rules are in {file}.previous; compare the two files, and delete it");
+            }
             AtomicFile.Write(file, Encoding.UTF8.GetBytes(text));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
@@ -164,15 +190,47 @@ internal static class RulesCommand
     }
 
     /// <summary>Only the command line names the file: an environment variable may be meant for the server.</summary>
-    private static RuleSettings ReadSettings(FlagValues values, Option<string> file)
+    private static ExporterConfig? ReadConfig(FlagValues values, Option<string> file)
     {
         var loaded = values.Given(file) is { } path ? ConfigLoader.Load(path.Text, values.Environment) : null;
         values.Errors.AddRange(loaded?.Errors ?? []);
-        if (loaded?.Config is { Rules: { } own, RuleSettings.IsCompact: false })
+        return loaded?.Config;
+    }
+
+    /// <summary>Returns the profile that the site uses; null if nothing shows it.</summary>
+    private static RuleProfile? FindProfile(ExporterConfig? config, RulesFile? replaced, FlagValues values)
+    {
+        if (config is not null && config.RuleSettings.Profile != RuleProfile.Unnamed)
         {
-            values.Errors.Add($"{loaded.File} has a rules_file; load {own.Path} in Prometheus, or remove that key");
+            return config.RuleSettings.Profile;
         }
-        return loaded?.Config?.RuleSettings ?? RuleSettings.Default;
+        var found = RuleTexts.FindProfile(config?.Rules?.Text ?? "") ?? RuleTexts.FindProfile(replaced?.Text ?? "");
+        if (found is null && config?.Rules is { } own)
+        {
+            values.Errors.Add($"{own.Path} does not show its profile; add --profile=compact or --profile=classic");
+        }
+        return found;
+    }
+
+    private static void CheckEarlier(
+        RulesFile?[] files,
+        string next,
+        RuleProfile profile,
+        ShippedOptions options,
+        FlagValues values
+    )
+    {
+        foreach (var earlier in files.OfType<RulesFile>().Distinct().Select(file => new EarlierRules(file, next)))
+        {
+            if (!options.Severities.ContainsKey("page") && earlier.FindLostSeverity(profile) is { } error)
+            {
+                values.Errors.Add(error);
+            }
+            else if (earlier.IsChanged)
+            {
+                values.Warnings.Add(earlier.DescribeChanges());
+            }
+        }
     }
 
     private static IEnumerable<RuleChange> ReadChanges(FlagValues values, Option<string[]> sets, Option<string[]> drops)

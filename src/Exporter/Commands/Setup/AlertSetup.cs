@@ -25,7 +25,7 @@ internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<U
             [
                 .. from rule in rules.All
                 where config.PageSeverities.Contains(rule.Severity)
-                select GetLabels(rule.Name, rule.Labels.Concat(external), !rules.IsCompact),
+                select GetLabels(rule.Name, rule.Labels.Concat(external), rules.Profile),
             ],
             [],
             !ReplacesLinks(external)
@@ -35,12 +35,12 @@ internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<U
     public static Dictionary<string, string> GetLabels(
         string alert,
         IEnumerable<KeyValuePair<string, string>> labels,
-        bool isClassic
+        RuleProfile profile
     )
     {
         var shortName = alert.Replace(DirectRules.Prefix, "", StringComparison.Ordinal);
         var name = LabelNames.ToSnakeCase(shortName);
-        KeyValuePair<string, string>[] ofSeries = (isClassic, shortName) switch
+        KeyValuePair<string, string>[] ofSeries = (profile.Shipped == RuleProfile.Classic, shortName) switch
         {
             (true, "Outage") => [new("page", "member_fault"), new("scope", "cluster"), new("subject", "any subject")],
             (true, _) when ConditionKind.Find(name) is not null => [new("condition", name)],

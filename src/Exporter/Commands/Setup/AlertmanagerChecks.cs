@@ -1,7 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Classic;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -42,8 +41,9 @@ internal static class AlertmanagerChecks
                 Check?[] found =
                 [
                     CheckConfiguration(name, status.Yaml),
-                    getsClassicAlerts && !ClassicPages.AreRoutedBy(status.Yaml) ? ClassicWithoutRoutes : null,
+                    getsClassicAlerts && !status.HasClassicRoutes(pages) ? ClassicWithoutRoutes : null,
                     status.CheckReceivers(pages),
+                    status.CheckSeverity(pages),
                     status.CheckGrouping(pages),
                     status.Yaml.Contains("slack.default.text", StringComparison.Ordinal) ? DefaultSlackText : null,
                 ];

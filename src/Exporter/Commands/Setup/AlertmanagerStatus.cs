@@ -1,4 +1,6 @@
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -55,24 +57,97 @@ internal sealed class AlertmanagerStatus
             )
             : null;
 
-    /// <summary>Returns a warning if pages with different names share a group.</summary>
+    /// <summary>Reports a page that goes only where tickets go, although critical alerts have a route.</summary>
+    public Check? CheckSeverity(IEnumerable<Dictionary<string, string>> pages)
+    {
+        var critical = RuleProfile.Compact.PageSeverity;
+        foreach (var page in pages)
+        {
+            var (name, severity) = (page["alertname"], page.GetValueOrDefault("severity", ""));
+            var profile = severity == RuleProfile.Classic.PageSeverity ? RuleProfile.Classic : RuleProfile.Compact;
+            var reached = GetReceivers(name, severity);
+            var ofTickets = GetReceivers("ClustermgrTicket", profile.TicketSeverity);
+            if (reached.Count == 0 || reached.Except(ofTickets).Any())
+            {
+                continue;
+            }
+            var detail = $"{name} has severity=\"{severity}\", and reaches only {Check.List(reached)}, as tickets do";
+            if (GetReceivers(name, critical).Except(ofTickets).FirstOrDefault() is { } pager)
+            {
+                return Check.Fail(
+                    "severity",
+                    $"{detail}; critical alerts reach {pager}",
+                    $"route that severity to {pager} too. If the classic rules are loaded by mistake, set "
+                        + $"rules: {{ profile: compact }}, and load the output of {RuleProfile.PrintCommand}"
+                );
+            }
+            var usual = GetReceivers("Other", RuleProfile.Compact.TicketSeverity).Concat(ofTickets);
+            if (GetReceivers("Other", critical).Except(usual).FirstOrDefault() is { } ofOthers)
+            {
+                return Check.Warn(
+                    "severity",
+                    $"{detail}; other critical alerts reach {ofOthers}",
+                    "unless that is intended, put the route for critical alerts before the one that matches ours"
+                );
+            }
+
+            List<string> GetReceivers(string alert, string level) =>
+                GetNotifyingRoutes(new(page) { ["alertname"] = alert, ["severity"] = level })
+                    .ConvertAll(route => route.Receiver);
+        }
+        return null;
+    }
+
+    /// <summary>Whether a route singles out the classic alert Outage, as those of the example do.</summary>
+    public bool HasClassicRoutes(List<Dictionary<string, string>> pages) =>
+        pages.Find(page => page["alertname"] == "ClustermgrOutage") is not { } outage
+        || !GetRoutes(outage).SequenceEqual(GetRoutes(new(outage) { ["alertname"] = "ClustermgrOther" }));
+
+    /// <summary>Returns a warning if pages with different names, or of different clusters, share a group.</summary>
     public Check? CheckGrouping(IEnumerable<Dictionary<string, string>> pages)
     {
-        // The routes of the classic rules group by page, which joins the symptoms of one cause on purpose.
         var groups =
             from page in pages
             from route in GetNotifyingRoutes(page)
-            where !route.GroupBy.Contains("...") && !route.GroupBy.Contains("page")
+            where !route.GroupBy.Contains("...")
             let values = string.Join('\n', route.GroupBy.Select(page.GetValueOrDefault))
             group page["alertname"] by (Route: route, Values: values);
-        return groups.FirstOrDefault(names => names.Distinct().Count() > 1)?.Key.Route is { } shared
-            ? Check.Warn(
-                "grouping",
-                $"pages with different names share a group (group_by: [{string.Join(", ", shared.GroupBy)}]), so a "
-                    + $"second page waits up to {DurationText.Format(shared.Interval)}, and opens no incident",
-                $"in the route to {shared.Receiver}, add this as the last entry of routes: {ChildRoute}"
-            )
-            : null;
+        foreach (var names in groups)
+        {
+            var route = names.Key.Route;
+            // On purpose, the classic routes join the symptoms of one page, and the clusters of one dead exporter.
+            var joinsClusters =
+                !route.GroupBy.Intersect(CustomRules.ClusterLabels).Any()
+                && names.Any(name => name != "ClustermgrExporterAbsent");
+            var joinsNames = names.Distinct().Count() > 1 && !route.GroupBy.Contains("page");
+            if (joinsNames || joinsClusters)
+            {
+                return Check.Warn(
+                    "grouping",
+                    $"pages {(joinsNames ? "with different names" : "of different clusters")} share a group "
+                        + $"(group_by: [{string.Join(", ", route.GroupBy)}]), so a second page waits up to "
+                        + $"{DurationText.Format(route.Interval)}, and opens no incident",
+                    $"in the route to {route.Receiver}, add this as the last entry of routes: {ChildRoute}"
+                );
+            }
+        }
+        return null;
+    }
+
+    /// <summary>Whether a time interval mutes the route; null if its time zone is unknown here.</summary>
+    public bool? IsMuted(AlertRoute route, DateTimeOffset now)
+    {
+        try
+        {
+            return route.MuteIntervals.Any(IsNow)
+                || (!route.ActiveIntervals.IsEmpty && !route.ActiveIntervals.Any(IsNow));
+        }
+        catch (Exception e) when (e is TimeZoneNotFoundException or FormatException)
+        {
+            return null;
+        }
+
+        bool IsNow(string name) => TimeIntervals.Contains(_config, name, now);
     }
 
     private List<AlertRoute> GetRoutes(Dictionary<string, string> alert) =>

@@ -1,4 +1,5 @@
 using Clustermgr.Admin;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
@@ -78,14 +79,14 @@ internal static class DoctorCommand
             var rules = engine is null ? null : new RuleEngineChecks(engine, await engine.GetRulesAsync(ct), ct);
             if (store is not null)
             {
-                var maxInterval = TimeSpan.FromSeconds(rules!.IsClassic ? 30 : 60);
+                var maxInterval = TimeSpan.FromSeconds(rules!.Profile == RuleProfile.Classic ? 30 : 60);
                 await new ScrapeChecks(store, config, session, ct).RunAsync(checks, maxInterval);
             }
             if (rules is not null)
             {
                 alerts = await rules.RunAsync(
                     checks,
-                    config,
+                    loaded,
                     status?.RulesVersion ?? DirectRules.LoadShipped().Version
                 );
             }
@@ -93,7 +94,8 @@ internal static class DoctorCommand
         alerts ??= AlertSetup.FromConfig(config, loaded.Alerting);
         checks.Add(status is null ? [] : [CheckLinks(status, alerts)]);
 
-        var sendsClassic = loaded.Alerting is not null && !DirectRules.Load(config, out _).IsCompact;
+        var sendsClassic =
+            loaded.Alerting is not null && DirectRules.Load(config, out _).Profile.Shipped == RuleProfile.Classic;
         foreach (var (name, client) in site.ConnectAlertmanagers(alerts.Alertmanagers, session.Time))
         {
             using (client)

@@ -3,23 +3,55 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Commands.Setup;
 
-/// <summary>The last hop of a test page: whether Alertmanager has sent it. Alertmanager counts its requests only by
-/// the kind of integration, so a count proves the page only if no other alert uses that kind.</summary>
+/// <summary>The last hop of a test page: whether Alertmanager has sent it. Alertmanager only counts its requests, so
+/// a count proves the page only if no request has failed, and no other alert uses that counter.</summary>
 /// <param name="instances">The known instances of one Alertmanager cluster, all of which have the page.</param>
-internal sealed class NotificationHop(List<WatchedAlertmanager> instances)
+internal sealed class NotificationHop(List<WatchedAlertmanager> instances, DateTimeOffset now)
 {
     public const string Link = "notification";
+
+    private const string FixReceiver = "Alertmanager's log has the error; correct the receiver's address or key";
 
     /// <summary>How long a receiver usually takes to respond, at most.</summary>
     private static readonly TimeSpan SendTime = TimeSpan.FromSeconds(3);
 
     private WatchedAlertmanager First => instances[0];
 
-    private List<AlertRoute> Routes => First.Status!.GetNotifyingRoutes(First.Labels);
+    private List<AlertRoute> AllRoutes => First.Status?.GetNotifyingRoutes(First.Labels) ?? [];
+
+    private List<AlertRoute> MutedRoutes => AllRoutes.FindAll(route => First.Status!.IsMuted(route, now) is true);
+
+    private List<AlertRoute> Routes => [.. AllRoutes.Except(MutedRoutes)];
+
+    /// <summary>One entry for each request that the page needs.</summary>
+    private List<RequestCounter> Counters => [.. Routes.SelectMany(route => GetCounters(route.Receiver))];
 
     /// <summary>Returns null while it is too early to tell.</summary>
     /// <param name="waited">The time since the page has reached Alertmanager.</param>
     public Check? Judge(TimeSpan waited, TimeSpan patience)
+    {
+        if (Decide(waited, patience) is not { } verdict)
+        {
+            return null;
+        }
+        List<string> failures =
+        [
+            .. from counter in Counters.Distinct()
+            where CountFailed(counter) > 0
+            select $"{Pluralizer.Count(CountFailed(counter), $"{counter.Kind} attempt")} failed",
+        ];
+        var muted =
+            from route in MutedRoutes
+            let intervals = Check.List([.. route.MuteIntervals, .. route.ActiveIntervals])
+            select $"the route to {route.Receiver} is muted now by the time interval {intervals}";
+        return verdict with
+        {
+            Detail = string.Join("; ", [verdict.Detail, .. failures, .. muted]),
+            Fix = verdict.Fix ?? (failures.Count > 0 ? FixReceiver : null),
+        };
+    }
+
+    private Check? Decide(TimeSpan waited, TimeSpan patience)
     {
         if (FindObstacle() is { } obstacle)
         {
@@ -40,19 +72,24 @@ internal sealed class NotificationHop(List<WatchedAlertmanager> instances)
             return null;
         }
 
-        var integrations = Routes.SelectMany(route => First.Status!.GetIntegrations(route.Receiver)).ToList();
-        foreach (var (kind, expected) in integrations.CountBy(kind => kind))
+        foreach (var (counter, expected) in Counters.CountBy(counter => counter))
         {
-            if (instances.Sum(instance => instance.CountSent(kind)) < expected)
+            if (instances.Sum(instance => instance.CountSent(counter)) < expected)
             {
-                return waited < patience ? null : ExplainMissing(kind, waited);
+                return waited < patience ? null : ExplainMissing(counter, waited);
             }
         }
-        var doubts =
-            from busy in instances.SelectMany(instance => instance.BusyReceivers)
-            from kind in First.Status!.GetIntegrations(busy.Key).Intersect(integrations)
-            select Check.Doubt(Link, $"a notification was sent by {kind}, but it may have been about {busy.Value}");
-        return doubts.FirstOrDefault() ?? Check.Ok(Link, $"sent by {string.Join(" and ", integrations.Distinct())}");
+        var sent = $"sent by {string.Join(" and ", Counters.Select(counter => counter.Kind).Distinct())}";
+        foreach (var (receiver, alert) in instances.SelectMany(instance => instance.BusyReceivers))
+        {
+            if (GetCounters(receiver).Intersect(Counters).Any())
+            {
+                return Check.Doubt(Link, $"a notification was {sent}, but it may have been about {alert}");
+            }
+        }
+        return Counters.Exists(counter => CountFailed(counter) > 0)
+            ? Check.Doubt(Link, $"a notification was {sent}, but it may have been about another alert")
+            : Check.Ok(Link, sent);
     }
 
     private Check? FindObstacle()
@@ -74,37 +111,32 @@ internal sealed class NotificationHop(List<WatchedAlertmanager> instances)
                 "exclude alertname=~\"Clustermgr.+\" from that entry of inhibit_rules"
             );
         }
-        // Newer versions report this, but only after group_wait.
-        if (status?["mutedBy"] is JsonArray and [var interval, ..])
+        if (MutedRoutes.Count > 0 && Routes.Count == 0)
         {
-            return FailMuted($"it is muted by the time interval {interval}");
+            return Check.Fail("routes", "no route sends it at this time", "give pages a route for every hour");
         }
         var lost = First.Status?.CheckReceivers([First.Labels]);
         return lost is null ? null : lost with { Result = Check.Grade.Failed };
     }
 
-    private Check ExplainMissing(string kind, TimeSpan waited)
+    private Check ExplainMissing(RequestCounter counter, TimeSpan waited)
     {
-        var missing = $"it was not sent by {kind} within {waited.TotalSeconds:0} s";
+        var missing = $"it was not sent by {counter.Kind} within {waited.TotalSeconds:0} s";
         if (First.Status!.Peers.Length > instances.Count)
         {
             return Check.Doubt(Link, $"{missing}, but another instance of this Alertmanager cluster may have sent it");
         }
-        if (instances.Sum(instance => instance.CountFailed(kind)) is > 0 and var failed)
+        if (CountFailed(counter) > 0)
         {
-            return Check.Fail(
-                Link,
-                $"{missing}: {Pluralizer.Count((int)failed, "attempt")} failed",
-                "Alertmanager's log has the error; correct the receiver's address or key"
-            );
+            return Check.Fail(Link, missing, FixReceiver);
         }
         if (First.HasJoinedGroup)
         {
             var interval = DurationText.Format(Routes.Max(route => route.Interval));
             return Check.Doubt(Link, $"it joined the group of another alert, which notifies only every {interval}");
         }
-        return Routes.SelectMany(route => route.TimeIntervals).ToList() is [_, ..] intervals
-            ? FailMuted($"{missing}: its route has the time interval {Check.List(intervals)}")
+        return Routes.Find(route => First.Status.IsMuted(route, now) is null) is { } timed
+            ? Check.Doubt(Link, $"{missing}, but a time interval may mute the route to {timed.Receiver}")
             : Check.Fail(
                 Link,
                 missing,
@@ -112,5 +144,12 @@ internal sealed class NotificationHop(List<WatchedAlertmanager> instances)
             );
     }
 
-    private static Check FailMuted(string detail) => Check.Fail("routes", detail, "route pages without that interval");
+    private IEnumerable<RequestCounter> GetCounters(string receiver) =>
+        First.Status!.GetIntegrations(receiver).Select(kind => First.GetCounter(receiver, kind));
+
+    private int CountFailed(RequestCounter counter) =>
+        (int)
+            instances
+                .Where(instance => instance.InconclusiveReason is null)
+                .Sum(instance => instance.CountFailed(counter));
 }

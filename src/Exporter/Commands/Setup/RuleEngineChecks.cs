@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -9,8 +8,6 @@ namespace ClustermgrExporter.Commands.Setup;
 /// <param name="rules">Our alerting rules; null if the server evaluates none.</param>
 internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<JsonNode>? rules, CancellationToken ct)
 {
-    public const string PrintRules = "load one file, from clustermgr-exporter rules --profile=compact, in rule_files";
-
     private const string FixNotifications = "correct the address, scheme and login under alerting in prometheus.yml";
 
     public static readonly Check NoAlertmanager = Check.Fail(
@@ -19,12 +16,11 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
         "add yours to alerting.alertmanagers in prometheus.yml"
     );
 
-    public bool IsClassic =>
-        rules?.Exists(rule => $"{rule["name"]}" is "ClustermgrQuorumLost" or "ClustermgrMemberDown") is true;
+    public RuleProfile Profile => LoadedRules.GetProfile(rules ?? []);
 
     /// <param name="version">The version of the rules that the running exporter ships.</param>
     /// <returns>Null if the server evaluates no rules.</returns>
-    public async Task<AlertSetup?> RunAsync(CheckList checks, ExporterConfig config, double? version)
+    public async Task<AlertSetup?> RunAsync(CheckList checks, ConfigResult loaded, double? version)
     {
         if (rules is null)
         {
@@ -33,7 +29,8 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
             );
             return null;
         }
-        checks.Add(CheckRules(rules, config, version));
+        var config = loaded.Config!;
+        checks.Add(new LoadedRules(rules, config, loaded.File).Judge(version));
         var alertmanagers = await engine.GetAlertmanagersAsync(ct);
         checks.Add(alertmanagers is [] ? NoAlertmanager : await CheckNotificationsAsync());
         var external = (
@@ -48,7 +45,7 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
                         .AsObject()
                         .ToDictionary(label => label.Key, label => $"{label.Value}")
                         .Concat(external),
-                    IsClassic
+                    Profile
                 )
             ),
             alertmanagers ?? [],
@@ -90,42 +87,6 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
             lines
                 .Where(line => line.Groups["error"].Success == isError)
                 .Sum(line => double.Parse(line.Groups["value"].Value, CultureInfo.InvariantCulture));
-    }
-
-    private Check CheckRules(List<JsonNode> loaded, ExporterConfig config, double? version)
-    {
-        const string Link = "rules";
-        var sets = loaded.Count(rule => $"{rule["name"]}" == "ClustermgrExporterAbsent");
-        var outdated = loaded.Find(rule => $"{rule["name"]}" == "ClustermgrRulesOutdated");
-        var found = $"{outdated?["query"]}".Trim().Split(' ')[^1];
-        var profile = IsClassic ? "classic" : "compact";
-        return loaded.Count == 0
-                ? Check.Fail(
-                    Link,
-                    "none is loaded, so nothing can page",
-                    $"{PrintRules}; with the operator, check ruleSelector"
-                )
-            : sets > 1 ? Check.Fail(Link, $"{sets} sets are loaded", PrintRules)
-            : loaded.Find(rule => $"{rule["health"]}" == "err") is { } broken
-                ? Check.Fail(Link, $"{broken["name"]} fails: {broken["lastError"]}", PrintRules)
-            : outdated is null
-            && !loaded.Exists(rule => $"{rule["query"]}".Contains("clustermgr_page", StringComparison.Ordinal))
-                ? Check.Fail(Link, "they are from an older release", PrintRules)
-            : outdated is null
-                ? Check.Warn(
-                    Link,
-                    "their version is unknown: RulesOutdated was dropped, or the file is cut off",
-                    PrintRules
-                )
-            : found != $"{version}"
-                ? Check.Fail(Link, $"version {found} is loaded, and the exporter has version {version}", PrintRules)
-            : DirectRules.Load(config, out _).IsCompact == IsClassic
-                ? Check.Warn(
-                    Link,
-                    $"{profile}, but the status page and status use other alert names and severities",
-                    $"set rules: {{ profile: {profile} }} in the exporter's configuration, in place of any rules_file"
-                )
-            : Check.Ok(Link, $"{profile}, version {found}");
     }
 
     /// <summary>The attempts and errors for each Alertmanager, in the metrics of Prometheus and of vmalert.</summary>

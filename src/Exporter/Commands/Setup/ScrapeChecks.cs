@@ -108,7 +108,8 @@ internal sealed class ScrapeChecks(
     /// once.</summary>
     private async Task<IEnumerable<Check>> FindNameClashAsync()
     {
-        const string Peers = """clustermgr_raft_peer_match_index{exported_cluster=""}""";
+        const string Peers =
+            """clustermgr_raft_peer_match_index{exported_cluster="",exported_host="",exported_peer=""}""";
         const string Query = $"""
             count by (cluster) (count by (cluster, peer, host) ({Peers}))
               > max by (cluster) (count without (peer, host) ({Peers}))
@@ -175,8 +176,11 @@ internal sealed class ScrapeChecks(
     private async Task<Check> CheckLabelsAsync(bool hasTargets)
     {
         const string Link = "labels";
-        const string Clash =
-            """count(clustermgr_up{exported_cluster!=""} or clustermgr_poll_outcome{exported_endpoint!=""})""";
+        const string Clash = """
+            count(clustermgr_up{exported_cluster!=""} or clustermgr_poll_outcome{exported_endpoint!=""}
+              or clustermgr_raft_peer_match_index{exported_host!=""}
+              or clustermgr_raft_peer_match_index{exported_peer!=""})
+            """;
         const string Intact =
             """count by (cluster) (clustermgr_page{page!=""} """
             + """and on (cluster) clustermgr_up{member!=""} or clustermgr_up == 0)""";

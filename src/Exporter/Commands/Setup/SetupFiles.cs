@@ -16,6 +16,8 @@ internal sealed record SetupFiles(
 {
     public const string Data = "data";
 
+    private const string RulesFile = "clustermgr.rules.yaml";
+
     private const string ScrapeJob = """
         # Add these entries to the two lists in prometheus.yml. Replace localhost if Prometheus runs on another machine.
         rule_files:
@@ -63,7 +65,7 @@ internal sealed record SetupFiles(
             [
                 ("exporter.yaml", Join([.. RenderCluster(), "rules: { profile: compact }"])),
                 ("scrape-job.yaml", ScrapeJob),
-                (DirectRules.ShippedFile, CompactRules.ReadText()),
+                (RulesFile, RuleProfile.Compact.ReadRules()),
                 .. DashboardsCommand
                     .Names.Select(name => $"dashboards/{name}.json")
                     .Select(file => (file, EmbeddedFile.Read(file, typeof(SetupFiles)))),
@@ -81,7 +83,8 @@ internal sealed record SetupFiles(
                 .. Secrets
                     .Take(1)
                     .Select(_ =>
-                        $"Store the secret:\nkubectl create secret generic clustermgr-secrets -n monitoring{secrets}"
+                        "Store the secret:\nkubectl get namespace monitoring || kubectl create namespace monitoring\n"
+                        + $"kubectl create secret generic clustermgr-secrets -n monitoring{secrets}"
                     ),
                 "Add the route to your pager (alertmanagerConfig), as \"Helm\" in docs/deploy.md shows.",
                 "Install the chart, which prints how to check it:\nhelm install clustermgr-exporter "
@@ -92,7 +95,7 @@ internal sealed record SetupFiles(
                 $"Start the exporter:\nclustermgr-exporter --config.file={Locate("exporter.yaml")} "
                     + $"--storage.path={Locate(Data)}",
                 $"Add {Locate("scrape-job.yaml")} to prometheus.yml, copy the rules next to it, and reload:\n"
-                    + $"cp {Locate(DirectRules.ShippedFile)} /etc/prometheus/ && systemctl reload prometheus",
+                    + $"cp {Locate(RulesFile)} /etc/prometheus/ && systemctl reload prometheus",
                 $"Check the setup, and send the test page that it offers:\nclustermgr-exporter doctor --config.file={Locate("exporter.yaml")} "
                     + "--prometheus=http://localhost:9090",
                 $"If you use Grafana, import the files in {Locate("dashboards")}.",

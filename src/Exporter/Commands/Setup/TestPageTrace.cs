@@ -186,7 +186,7 @@ internal sealed class TestPageTrace(
         }
         if (!rules.Exists(IsOurs))
         {
-            throw Stop(Link, $"{engine.Url} has no rule {Alert}", RuleEngineChecks.PrintRules);
+            throw Stop(Link, $"{engine.Url} has no rule {Alert}", $"load the output of {RuleProfile.PrintCommand}");
         }
         await AwaitAsync(
             Link,
@@ -220,8 +220,8 @@ internal sealed class TestPageTrace(
             .GroupBy(server => server.Status?.Peers.Min() ?? server.Name);
         foreach (var instances in clusters)
         {
-            WarnAboutGrouping(instances.First());
-            var hop = new NotificationHop([.. instances]);
+            CheckRoutes(instances.First());
+            var hop = new NotificationHop([.. instances], session.Time.GetUtcNow());
             await AwaitAsync(
                 NotificationHop.Link,
                 async waited =>
@@ -260,14 +260,18 @@ internal sealed class TestPageTrace(
         );
 
     /// <summary>Real pages have the labels of the test page, including those that the site adds.</summary>
-    private void WarnAboutGrouping(WatchedAlertmanager server)
+    private void CheckRoutes(WatchedAlertmanager server)
     {
         var pages =
             from kind in Enum.GetNames<PageKind>()
-            select AlertSetup.GetLabels(DirectRules.Prefix + kind, server.Labels, isClassic: false);
+            select AlertSetup.GetLabels(DirectRules.Prefix + kind, server.Labels, RuleProfile.Compact);
         if (server.Status?.CheckGrouping(pages.Append(server.Labels)) is { } warning)
         {
             checks.Add(warning);
+        }
+        if (server.Status?.CheckSeverity([server.Labels]) is { } misrouted)
+        {
+            checks.Add(misrouted.Result == Check.Grade.Failed ? throw new CheckException(misrouted) : misrouted);
         }
     }
 

@@ -47,9 +47,14 @@ internal sealed partial class WatchedAlertmanager(string name, AlertmanagerClien
         return await client.ReadGroupsAsync(filter: null, ReadGroups, ct);
     }
 
-    public double CountFailed(string integration) => CountNew(integration, onlyFailed: true);
+    /// <summary>Returns the counter of a receiver's integration. Unless Alertmanager runs with the feature
+    /// receiver-name-in-metrics, all receivers share one counter for each kind.</summary>
+    public RequestCounter GetCounter(string receiver, string kind) =>
+        new(kind, Counter().Match(_metrics).Groups["receiver"].Success ? receiver : "");
 
-    public double CountSent(string integration) => CountNew(integration, onlyFailed: false) - CountFailed(integration);
+    public double CountFailed(RequestCounter counter) => CountNew(counter, onlyFailed: true);
+
+    public double CountSent(RequestCounter counter) => CountNew(counter, onlyFailed: false) - CountFailed(counter);
 
     public void Dispose() => client.Dispose();
 
@@ -68,20 +73,25 @@ internal sealed partial class WatchedAlertmanager(string name, AlertmanagerClien
         }
     }
 
-    private double CountNew(string integration, bool onlyFailed)
+    private double CountNew(RequestCounter counter, bool onlyFailed)
     {
         return Count(_metrics) - Count(_firstMetrics ?? "");
 
         double Count(string metrics) =>
             Counter()
                 .Matches(metrics)
-                .Where(line => line.Groups["kind"].Value == integration && line.Groups["failed"].Success == onlyFailed)
+                .Where(line => line.Groups["failed"].Success == onlyFailed)
+                .Where(line =>
+                    counter
+                    == new RequestCounter(line.Groups["kind"].Value, Regex.Unescape(line.Groups["receiver"].Value))
+                )
                 .Sum(line => double.Parse(line.Groups["value"].Value, CultureInfo.InvariantCulture));
     }
 
     [GeneratedRegex(
         "^alertmanager_notification_requests(?<failed>_failed)?_total"
-            + """\{integration="(?<kind>\w+)".*\} (?<value>[0-9.e+]+)$""",
+            + """\{integration="(?<kind>\w+)"(.*,receiver_name="(?<receiver>(\\[\\"n]|[^"\\])*)")?"""
+            + """.*\} (?<value>[0-9.e+]+)$""",
         RegexOptions.Multiline
     )]
     private static partial Regex Counter();
@@ -89,3 +99,7 @@ internal sealed partial class WatchedAlertmanager(string name, AlertmanagerClien
     [GeneratedRegex("^process_start_time_seconds .*", RegexOptions.Multiline)]
     private static partial Regex StartTime();
 }
+
+/// <param name="Kind">The kind of integration, such as "slack".</param>
+/// <param name="Receiver">Empty if all receivers share the counter.</param>
+internal sealed record RequestCounter(string Kind, string Receiver);

@@ -134,7 +134,7 @@ internal sealed class StatusPoll(
             {
                 Paging = PageList.None,
                 IsOneOffCheck = true,
-                PagesAtOnce = _rules.IsCompact,
+                PagesAtOnce = _rules.Profile.Shipped == RuleProfile.Compact,
             }
         );
         string?[] doubts =

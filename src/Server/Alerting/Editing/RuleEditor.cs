@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Alerting.Editing;
 
 /// <summary>Applies set and drop to the built-in rules, for the configuration and for the command rules.</summary>
 internal sealed partial class RuleEditor(
-    bool isCompact,
+    RuleProfile profile,
     Action<RuleChange, string> fail,
     Action<RuleChange, string> warn
 )
@@ -14,36 +14,61 @@ internal sealed partial class RuleEditor(
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(30);
 
     /// <summary>With the compact profile, the exporter decides the tickets by these rules.</summary>
-    private readonly RuleFile _classic = RuleFile.Parse(DirectRules.ReadShippedText());
+    private readonly RuleFile _classic = RuleFile.Parse(RuleProfile.Classic.ReadRules());
+
+    private readonly HashSet<string> _dropped = [];
+
+    /// <summary>The durations that the configuration sets for the alert Ticket, by their key.</summary>
+    private readonly Dictionary<string, TimeSpan> _addedToTickets = [];
 
     /// <summary>Whether the compact rules get the alert that always fires.</summary>
     public bool AddsWatchdog { get; init; }
 
     /// <summary>The rules for Prometheus.</summary>
     public RuleFile Rules =>
-        field ??= isCompact
-            ? RuleFile.Parse(CompactRules.ReadText() + (AddsWatchdog ? $"\n{_classic.Get("Watchdog").Text}" : ""))
-            : _classic;
+        field ??=
+            profile == RuleProfile.Compact
+                ? RuleFile.Parse(
+                    RuleProfile.Compact.ReadRules() + (AddsWatchdog ? $"\n{_classic.Get("Watchdog").Text}" : "")
+                )
+                : _classic;
 
     public static bool IsSeverity(string text) => SeverityText().IsMatch(text);
 
     /// <summary>Whether the name is that of a ticket which Prometheus only delivers.</summary>
-    public bool IsTicket(string name) =>
-        isCompact
+    private bool IsTicket(string name) =>
+        profile == RuleProfile.Compact
         && _classic.Find(name) is { } alert
         && AlertTraits.Of(alert) is { NeedsPrometheus: false, IsAboutExporter: false } traits
-        && traits.IsDeliveredAsTicket(_classic.Get(alert).Severity == "page" ? Severity.Page : Severity.Ticket);
+        && traits.IsDeliveredAsTicket(
+            _classic.Get(alert).Severity == RuleProfile.Classic.PageSeverity ? Severity.Page : Severity.Ticket
+        );
+
+    /// <summary>Whether the change leaves the rules of Prometheus as they are.</summary>
+    public bool IsForExporter(RuleChange change) => IsTicket(change.Alert) || DelaysAllTickets(change);
 
     public AlertRules ParseTickets() =>
-        AlertRules.Parse($"{_classic}", DirectRules.ShippedFile).Where(rule => !rule.IsAlert || IsTicket(rule.Name));
+        new(
+            from rule in AlertRules.Parse($"{_classic}", RuleProfile.Classic.File).All
+            where !rule.IsAlert || IsTicket(rule.Name)
+            select rule with
+            {
+                For = rule.For + _addedToTickets.GetValueOrDefault("for"),
+                KeepFiringFor = rule.KeepFiringFor + _addedToTickets.GetValueOrDefault("keep_firing_for"),
+            }
+        );
 
     public void Apply(RuleChange change)
     {
+        if (_dropped.Contains(change.Alert))
+        {
+            return;
+        }
         var file = IsTicket(change.Alert) ? _classic : Rules;
         if (file.Find(change.Alert) is not { } alert)
         {
             var known = Rules.Alerts.Concat(_classic.Alerts.Where(IsTicket));
-            var hint = WordSuggestion.Hint(change.Alert, known, "clustermgr-exporter rules prints them all");
+            var hint = WordSuggestion.Hint(change.Alert, known, "the runbooks list them all");
             fail(change, $"{change.Origin.Split(' ')[0]}: there is no alert {Quoted.From(change.Alert)}{hint}");
             return;
         }
@@ -60,9 +85,14 @@ internal sealed partial class RuleEditor(
         }
     }
 
+    /// <summary>The exporter applies such a key of its file, so that all views and senders obey it.</summary>
+    private static bool DelaysAllTickets(RuleChange change) =>
+        change is { Alert: "Ticket" or CompactRules.TicketAlert, Key: "for" or "keep_firing_for", Line: > 0 };
+
     private string? Drop(RuleFile file, string alert, RuleChange change)
     {
         file.Drop(alert);
+        _dropped.UnionWith([alert, DirectRules.Prefix + alert]);
         if (alert == "Watchdog")
         {
             warn(
@@ -78,11 +108,16 @@ internal sealed partial class RuleEditor(
     {
         if (DurationText.ParseUnbounded(change.Value) is not { } duration || duration > MaxDuration)
         {
-            return $"it must be a duration from 0s to 30d; write {alert}.{change.Key}=15m";
+            return "it must be a duration from 0s to 30d, such as 15m";
         }
-        if (change.Key == "for" && isCompact && Enum.TryParse<PageKind>(alert, out _))
+        if (change.Key == "for" && profile == RuleProfile.Compact && Enum.TryParse<PageKind>(alert, out _))
         {
             return "the exporter decides when this pages; set paging.delays in its configuration";
+        }
+        if (DelaysAllTickets(change))
+        {
+            _addedToTickets[change.Key!] = duration;
+            return null;
         }
         if ((alert, change.Key) == ("CommitWentBack", "for") && duration >= TimeSpan.FromHours(1))
         {

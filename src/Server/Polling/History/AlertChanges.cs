@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Polling.History;
@@ -68,7 +69,7 @@ internal static class AlertChanges
 
     private static Dictionary<(string Name, string Key), Alert> GetLogged(AlertList? alerts) =>
         (alerts?.Alerts ?? [])
-            .Where(alert => !(alerts!.IsCompactProfile && alert.PageKey is not null)) // logged as a page
+            .Where(alert => !(alerts!.Profile == RuleProfile.Compact && alert.PageKey is not null)) // logged as a page
             .Where(alert => alert.IsFiring || !LoggedWhenFiring.Contains(alert.Name))
             .ToDictionary(alert => (alert.Name, alert.Key));
 }

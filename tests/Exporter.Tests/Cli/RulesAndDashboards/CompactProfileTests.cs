@@ -4,7 +4,7 @@ public sealed class CompactProfileTests
 {
     [Fact]
     public void WithoutFlagsTheShippedFileIsPrinted() =>
-        Assert.Equal(AlertFiles.Text($"alerts/{CompactRules.File}"), Print());
+        Assert.Equal(AlertFiles.Text($"alerts/{RuleProfile.Compact.File}"), Print());
 
     [Theory]
     [InlineData("--watchdog", "alert: ClustermgrWatchdog")]

@@ -315,18 +315,18 @@ public sealed class RulesCommandTests
 
     [Theory]
     [InlineData("--set=DiskBrokn.for=1m", "--set: there is no alert \"DiskBrokn\"; did you mean \"DiskBroken\"?")]
-    [InlineData("--drop=Nonsense", "--drop: there is no alert \"Nonsense\"; clustermgr-exporter rules prints them all")]
+    [InlineData("--drop=Nonsense", "--drop: there is no alert \"Nonsense\"; the runbooks list them all")]
     [InlineData(
         "--set=DiskBroken.fro=1m",
         "--set \"DiskBroken.fro=1m\": DiskBroken has no \"fro\"; did you mean \"for\"?"
     )]
     [InlineData(
         "--set=DiskBroken.for=5",
-        "--set \"DiskBroken.for=5\": it must be a duration from 0s to 30d; write DiskBroken.for=15m"
+        "--set \"DiskBroken.for=5\": it must be a duration from 0s to 30d, such as 15m"
     )]
     [InlineData(
         "--set=DiskBroken.for=31d",
-        "--set \"DiskBroken.for=31d\": it must be a duration from 0s to 30d; write DiskBroken.for=15m"
+        "--set \"DiskBroken.for=31d\": it must be a duration from 0s to 30d, such as 15m"
     )]
     [InlineData(
         "--set=TermChurn.elections=2.5",

@@ -1,0 +1,121 @@
+using System.Text.Json.Nodes;
+using Clustermgr.Configuration;
+using ClustermgrExporter.Alerting;
+
+namespace ClustermgrExporter.Commands.Setup;
+
+/// <summary>Compares our alerting rules in a rule engine with those of the exporter's configuration.</summary>
+/// <param name="configFile">Null if flags configure the exporter.</param>
+internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, string? configFile)
+{
+    private const string Link = "rules";
+
+    private readonly RuleProfile _configured = DirectRules.Load(config, out _).Profile;
+
+    private string Fix => $"load only the file that this command writes: {_configured.GetPrintCommand(configFile)}";
+
+    public static RuleProfile GetProfile(List<JsonNode> rules) =>
+        RuleProfile.Recognize(rules.ConvertAll(rule => $"{rule["name"]}")) ?? RuleProfile.Compact;
+
+    /// <param name="version">The version of the rules that the running exporter ships.</param>
+    public Check Judge(double? version)
+    {
+        Check?[] findings = [FindFault(), CompareVersion(version), CompareProfile() ?? CompareAlerts()];
+        return findings.OfType<Check>().MaxBy(check => check.Result)
+            ?? Check.Ok(Link, $"{GetProfile(loaded).Name}, version {version}");
+    }
+
+    private Check? FindFault()
+    {
+        if (loaded.Count == 0)
+        {
+            var choice = _configured == RuleProfile.Unnamed ? " (a new site adds --profile=compact)" : "";
+            return Check.Fail(
+                Link,
+                "none is loaded, so nothing can page",
+                $"{Fix}{choice}; with the operator, check ruleSelector"
+            );
+        }
+        if (loaded.Count(rule => $"{rule["name"]}" == "ClustermgrExporterAbsent") is > 1 and var sets)
+        {
+            return Check.Fail(Link, $"{sets} sets are loaded", Fix);
+        }
+        return loaded.Find(rule => $"{rule["health"]}" == "err") is { } broken
+            ? Check.Fail(Link, $"{broken["name"]} fails: {broken["lastError"]}", Fix)
+            : null;
+    }
+
+    private Check? CompareVersion(double? version)
+    {
+        if (loaded.Find(rule => $"{rule["name"]}" == "ClustermgrRulesOutdated") is not { } outdated)
+        {
+            return loaded.Exists(rule => $"{rule["query"]}".Contains("clustermgr_page", StringComparison.Ordinal))
+                ? Check.Warn(Link, "their version is unknown: RulesOutdated was dropped, or the file is cut off", Fix)
+                : Check.Fail(Link, "they are from an older release", Fix);
+        }
+        var found = $"{outdated["query"]}".Trim().Split(' ')[^1];
+        return found == $"{version}"
+            ? null
+            : Check.Fail(Link, $"version {found} is loaded, and the exporter has version {version}", Fix);
+    }
+
+    private Check? CompareProfile()
+    {
+        var profile = GetProfile(loaded);
+        if (profile == _configured.Shipped)
+        {
+            return null;
+        }
+        return profile == RuleProfile.Compact
+            ? Check.Warn(
+                Link,
+                "compact, but the status page and status use other alert names and severities",
+                "set rules: { profile: compact } in the exporter's configuration, in place of any rules_file"
+            )
+            : Check.Fail(
+                Link,
+                "the classic rules are loaded instead of the compact ones, "
+                    + $"so pages lack severity=\"{_configured.PageSeverity}\"",
+                Fix
+            );
+    }
+
+    private Check? CompareAlerts()
+    {
+        var actual = loaded.ConvertAll(rule => (Name: $"{rule["name"]}", Severity: $"{rule["labels"]?["severity"]}"));
+        var expected = RuleTexts
+            .ListAlerts(RuleTexts.GetConfigured(config))
+            .FindAll(alert => alert.Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal));
+        var missing = expected.Except(actual).OrderByDescending(IsPage).ToList();
+        // A site may add alerts of its own, so only the built-in ones can be too many.
+        var dropped = RuleTexts
+            .ListAlerts(_configured.ReadRules())
+            .Select(alert => alert.Name)
+            .Except(expected.Select(alert => alert.Name))
+            .Intersect(actual.Select(alert => alert.Name));
+        List<string> differences =
+        [
+            .. missing.Select(Describe),
+            .. dropped.Select(name => $"{name} is loaded, but not configured"),
+        ];
+        if (differences.Count == 0)
+        {
+            return null;
+        }
+        // A configuration that says nothing about rules leaves their changes to the flags of the command rules.
+        var losesPage = missing.Exists(IsPage) && _configured != RuleProfile.Unnamed;
+        return new(
+            Link,
+            losesPage ? Check.Grade.Failed : Check.Grade.Warning,
+            Check.List(differences),
+            $"if that is intended, make the same change in the exporter's rules or rules_file. Otherwise {Fix}"
+        );
+
+        bool IsPage((string Name, string Severity) alert) => config.PageSeverities.Contains(alert.Severity);
+
+        string Describe((string Name, string Severity) alert) =>
+            actual.Find(other => other.Name == alert.Name).Severity is { } severity
+                ? $"{alert.Name} has the severity {severity} instead of {alert.Severity}"
+                : $"{alert.Name} is missing";
+    }
+}

@@ -1,0 +1,71 @@
+using ClustermgrExporter.Tests.Cli.RulesAndDashboards;
+
+namespace ClustermgrExporter.Tests.Released;
+
+/// <summary>A site prints its rules again, over those that an earlier init wrote.</summary>
+public sealed class PrintedAgainTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    private string Rules => $"{_folder.Path}/clustermgr.rules.yaml";
+
+    private string[] Command => ["rules", $"--config.file={_folder.Path}/exporter.yaml", $"--output={Rules}"];
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("1.5.0")]
+    [InlineData("1.6.0")]
+    [InlineData("1.7.0")]
+    public void TheFilesOfInitGetTheCompactRulesWithoutAWarning(string version)
+    {
+        Init(version, text => text.ReplaceLineEndings("\r\n"));
+
+        Assert.Equal(RuleProfile.Compact.ReadRules(), CommandOutput.Run(Command[..2]).Output);
+        Assert.Equal((0, "", $"written to {Rules}\n"), CommandOutput.Run(Command));
+        Assert.Equal(RuleProfile.Compact.ReadRules(), File.ReadAllText(Rules));
+    }
+
+    [Fact]
+    public void OutputAloneKeepsTheProfileOfTheReplacedFile()
+    {
+        Init("1.5.0", text => text);
+
+        CommandOutput.Run("rules", $"--output={Rules}");
+
+        Assert.Equal(RuleProfile.Compact.ReadRules(), File.ReadAllText(Rules));
+    }
+
+    [Theory]
+    [InlineData("1.6.0")]
+    [InlineData("1.7.0")]
+    public void AChangedFileIsReportedAndKept(string version)
+    {
+        var changed = Init(version, text => text + "  - { alert: Mine, expr: up == 0 }\n");
+
+        Assert.Matches("was changed .* lack Mine", CommandOutput.Run(Command).Error);
+        Assert.Equal(changed, File.ReadAllText($"{Rules}.previous"));
+    }
+
+    [Theory]
+    [InlineData("severity: critical", "severity: p1", "--severity=page=p1")]
+    [InlineData("(?s).+", "", "--profile=compact")]
+    public void RulesThatCouldMissThePagerAreRefusedUntilTheAdvisedFlagIsGiven(string old, string edited, string flag)
+    {
+        var changed = Init("1.6.0", text => Regex.Replace(text, old, edited));
+
+        var (exit, _, error) = CommandOutput.Run(Command);
+
+        Assert.Equal((ExitCodes.Usage, changed), (exit, File.ReadAllText(Rules)));
+        Assert.Contains(flag, error, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Done, CommandOutput.Run([.. Command, flag]).Exit);
+    }
+
+    private string Init(string version, Func<string, string> edit)
+    {
+        File.Copy(ReleasedTests.GetPath($"{version}/init/exporter.yaml"), $"{_folder.Path}/exporter.yaml");
+        var text = edit(File.ReadAllText(ReleasedTests.GetPath($"{version}/init/clustermgr.rules.yaml")));
+        File.WriteAllText(Rules, text);
+        return text;
+    }
+}
