@@ -215,8 +215,8 @@ count_tests() {
   fi
 }
 
-slowest_tests() {
-  echo "the ten slowest, in seconds:"
-  grep -oh '<test [^>]*' "$logs"/*.xml | sed -nE 's/.* name="([^"]*)".* time="([0-9.]+)".*/\2 \1/p' | sort -rn | head -10 \
-    | sed 's/&quot;/"/g; s/&amp;/\&/g; s/^/  /' | cut -c1-150
+slowest_classes() {
+  echo "the ten slowest classes, in seconds, including their wait for a core:"
+  grep -oh '<test [^>]*' "$logs"/*.xml | sed -nE 's/.* time="([0-9.]+)".* type="[^"]*\.([^".]*)".*/\1 \2/p' \
+    | awk '{ sum[$2] += $1 } END { for (class in sum) printf "%6.0f %s\n", sum[class], class }' | sort -rn | head -10
 }

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/.."
 . tests/checks.sh
 
 if [ "${1:-}" = --golden ]; then
-  export UPDATE_GOLDEN=1 INCIDENT=${INCIDENT:-.}
+  export UPDATE_GOLDEN=1 SWEEP=1
   mapfile -t names < <(grep -rlE '(GoldenFile|TimelineFile|MistakeTable)\.' tests --include='*Tests.cs' | xargs -n 1 basename -s .cs)
   set -- "${names[@]}"
 elif [ $# -eq 0 ]; then

@@ -62,10 +62,9 @@ check "Helm chart: linted, installed, upgraded, uninstalled" env -u EXPORTER tes
 # lowest priority. CLUSTERMGR_TEST_SHIPPED makes the end-to-end tests fail unless they run the native program.
 CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait- Run=night
 start dashboards node tests/dashboards-drawn/draw.mjs
-# These test classes share one process, so that each simulated incident runs only once.
-filters=(-filter '/[Run=release]')
-for class in Matrix CompactRules JsonReader Variant RestartedExporter Forecast; do filters+=(-filter "/*/*/${class}Tests"); done
-CLUSTERMGR_TEST_PAGES=$pages INCIDENT=. EXPLORE=10-19 start Exporter.Tests calculate run_long_tests "${filters[@]}"
+SWEEP=1 start Clustermgr.Tests calculate run_tests Clustermgr.Tests
+count_tests Clustermgr.Tests
+CLUSTERMGR_TEST_PAGES=$pages SWEEP=1 start Exporter.Tests calculate run_long_tests
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards
 check "promtool accepts the pages that tests made" promtool_accepts_every_page
@@ -73,5 +72,5 @@ count_tests Exporter.EndToEnd
 check "Debian package: installed, started, upgraded, purged" tests/packaging/deb.sh
 check "release: archives, packages, tool, list of parts, made twice" "${short_lived[@]}" tests/packaging/release.sh
 check "performance, beside what was recorded" performance_gate
-slowest_tests
+slowest_classes
 finish

@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
 
 permissions:
   contents: read
@@ -14,13 +16,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        script: [run-all, smoke]
+        script: ${{ fromJSON(github.event_name == 'schedule' && '["sweeps"]' || '["run-all", "smoke"]') }}
     runs-on: ubuntu-latest
     # The scripts install Debian's packages. Ubuntu has Chromium only as a snap.
     container:
       image: debian:12
       options: --init
-    timeout-minutes: 40
+    timeout-minutes: ${{ matrix.script == 'sweeps' && 180 || 40 }}
     steps:
       - name: Install what the checkout and the SDK need
         run: |

@@ -5,14 +5,13 @@ using WireMock.Server;
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Breaks links of a real chain. Independent links are broken together, which saves starts.</summary>
-[Trait("Run", "always")]
 public sealed class DoctorTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("no-job no-rules detached pod", "target rules alertmanager links")]
-    [InlineData("clash two-sets silence template", "labels rules alertmanager silences")]
+    [InlineData("clash two-sets silence template", "labels rules alertmanager silences", Traits = ["Run", "always"])]
     [InlineData("slow old-rules storage", "storage target interval rules")]
     [InlineData("no-exporter no-prometheus", "exporter prometheus")]
     public async Task DoctorNamesEachBrokenLinkWithAFix(string faults, string links)

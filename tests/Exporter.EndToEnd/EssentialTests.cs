@@ -2,12 +2,11 @@ namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Smoke tests of the features that every user relies on. tests/run-all.sh runs only the end-to-end tests with
 /// the trait Run=always; tests/release.sh also runs the others.</summary>
-[Trait("Run", "always")]
 public sealed class EssentialTests(Chromium chromium)
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact, Trait("Run", "always")]
     public async Task ExporterServesMetricsReloadsOnSighupAndExitsOnSigterm()
     {
         using var folder = new TempFolder();
@@ -28,7 +27,7 @@ public sealed class EssentialTests(Chromium chromium)
         Assert.Equal(0, await exporter.Child.EndAsync(ExporterProcess.Patience, Ct));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "always")]
     public async Task StatusPageShowsAnAlertInABrowser()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo", "--scenario=auth-refused"], Ct);

@@ -4,16 +4,21 @@ using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 
-/// <summary>Plays random traffic through the whole analysis. docs/alerting.md quotes these results.</summary>
+/// <summary>Plays random traffic against the verdict on requests, and a sample through the whole analysis.</summary>
 public sealed class TrafficPagingTests(ITestOutputHelper output)
 {
     [Fact]
-    public void NearlyEveryTracePagesOnceAndInTimeOrNotAtAll()
+    public void TheVerdictIsRightOnNearlyEveryTrace() => AssertNearlyAllRight(1000, Judge);
+
+    [Fact]
+    public void NearlyEveryTracePagesOnceAndInTimeOrNotAtAll() => AssertNearlyAllRight(Sweep.Choose(30, 1000), Play);
+
+    private void AssertNearlyAllRight(int count, Func<TrafficTrace, List<(int Opened, int Resolved)>> play)
     {
         var played = Enumerable
-            .Range(0, 1000)
+            .Range(0, count)
             .Select(TrafficTrace.Create)
-            .Select(trace => (Trace: trace, Pages: Play(trace)))
+            .Select(trace => (Trace: trace, Pages: play(trace)))
             .ToList();
 
         var mistakes = (
@@ -28,7 +33,7 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
         output.WriteLine($"{mistakes.Count} wrong; median {opens} s to the page, {ends} s to its end");
         mistakes.ForEach(output.WriteLine);
 
-        Assert.InRange(mistakes.Count, 0, 10);
+        Assert.InRange(mistakes.Count, 0, count / 100);
         Assert.InRange(opens, 40, 80);
     }
 
@@ -40,7 +45,7 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
     [InlineData(20)]
     [InlineData(200)]
     public void ADayOfTwoPercentBackgroundErrorsPagesNobody(double rate) =>
-        Assert.Empty(Play(new(1, TrafficKind.Nothing, rate, 0.02, 0) { End = 86_400 }));
+        Assert.Empty(Sweep.Choose(Judge, Play)(new(1, TrafficKind.Nothing, rate, 0.02, 0) { End = 86_400 }));
 
     [Fact]
     public void AnOutagePagesAtOneRequestAMinute()
@@ -50,13 +55,36 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
             .Select(seed => new TrafficTrace(seed, TrafficKind.Outage, 1 / 60.0, 0, 3600) { End = 3600 });
 
         Assert.InRange(
-            GetMedian(traces.ToList().ConvertAll(trace => Assert.Single(Play(trace)).Opened)),
+            GetMedian(traces.ToList().ConvertAll(trace => Assert.Single(Sweep.Choose(Judge, Play)(trace)).Opened)),
             10 * 60,
             17 * 60
         );
     }
 
     private static int GetMedian(List<int> values) => values.Order().ElementAt(values.Count / 2);
+
+    /// <summary>Returns the periods in which the verdict says that failures last.</summary>
+    private static List<(int Opened, int Resolved)> Judge(TrafficTrace trace)
+    {
+        var access = new AccessRecord(new("http://access:9500"), IsCanary: false);
+        var (verdict, snapshot) = (RequestVerdict.None, Healthy());
+        List<(int Opened, int Resolved)> periods = [];
+        foreach (var (at, total) in trace.Read())
+        {
+            var (now, before) = (Start.AddSeconds(at - TrafficTrace.Begin), verdict);
+            access = access.Add(new(total, default, 0, 1) { HasSuccesses = true }, now, now);
+            verdict = verdict.Advance(access.Window, traffic => traffic.Writes, snapshot with { At = now });
+            if (verdict.IsLasting && !before.IsLasting)
+            {
+                periods.Add((at, trace.End));
+            }
+            if (before.IsLasting && !verdict.IsLasting)
+            {
+                periods[^1] = (periods[^1].Opened, at);
+            }
+        }
+        return periods;
+    }
 
     private static List<(int Opened, int Resolved)> Play(TrafficTrace trace)
     {

@@ -35,7 +35,7 @@ public sealed partial class ParserProperties : ClientTestBase
                     Assert.NotNull(ErrorBody.Parse(bytes).Text);
                 }
             )
-            .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(3000));
+            .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(3000));
 
     [Fact]
     public void MutatedStatBodyNeverYieldsANumberThatIsNotInTheBody()
@@ -61,7 +61,7 @@ public sealed partial class ParserProperties : ClientTestBase
                     Assert.All(Numbers(reading), number => Assert.Contains(number, inBody));
                 }
             )
-            .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(5000));
+            .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(5000));
         Assert.True(read > 500, $"only {read} of 5000 damaged bodies were readable: the property was hardly tested");
     }
 
@@ -87,7 +87,7 @@ public sealed partial class ParserProperties : ClientTestBase
                     );
                 }
             )
-            .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000));
+            .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000));
         Prop.ForAll(
                 Damaged([services]).ToArbitrary(),
                 bytes =>
@@ -95,7 +95,7 @@ public sealed partial class ParserProperties : ClientTestBase
                     AssertValueOrReason(ServiceListParser.Parse, bytes);
                 }
             )
-            .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000));
+            .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000));
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed partial class ParserProperties : ClientTestBase
                     Assert.Equal(clean, TextSanitizer.Clean(clean, 20));
                 }
             )
-            .Check(FsConfig.QuickThrowOnFailure.WithReplay(1, 1));
+            .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1));
 
     [Fact]
     public async Task ClientReturnsAnOutcomeForRandomBytesOnTheWire()

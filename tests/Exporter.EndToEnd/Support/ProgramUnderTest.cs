@@ -95,7 +95,9 @@ internal static class ProgramUnderTest
                 $"{Shipped} is set, and {Published} {why}; publish it as the Dockerfile does, or run tests/release.sh"
             );
         }
-        Console.WriteLine($"tested: {(why is null ? Published : $"{built} ({Published} {why})")}");
+        TestContext.Current.SendDiagnosticMessage(
+            $"tested: {(why is null ? Published : $"{built} ({Published} {why})")}"
+        );
         return why is null ? (Published, []) : ("dotnet", ["exec", built]);
     }
 

@@ -280,14 +280,14 @@ public sealed class CustomRulesTests : IDisposable
     }
 
     [Fact]
-    public void MissingRulesFileErrorSuggestsTheRulesCommand()
+    public void MissingRulesFileErrorSuggestsAProfile()
     {
         var file = _folder.Write(
             "exporter.yaml",
             "rules_file: none.yaml\nclusters: [{ name: a, members: [\"http://a:1\"] }]\n"
         );
         Assert.Equal(
-            $"{file}:1: rules_file \"none.yaml\": no such file; make it with: clustermgr-exporter rules --output=none.yaml",
+            $"{file}:1: rules_file \"none.yaml\": no such file; restore it, or set rules.profile instead of a rules file",
             Assert.Single(ConfigLoader.Load(file, new Dictionary<string, string>()).Errors)
         );
     }

@@ -30,9 +30,9 @@ public sealed class RulesBlockTests : IDisposable
 
     [Theory]
     [InlineData("kill 3")]
-    [InlineData("kill 2 3")]
-    [InlineData("host 1 off")]
-    [InlineData("io 5 hung")]
+    [InlineData("kill 2 3", Traits = ["Run", "release"])]
+    [InlineData("host 1 off", Traits = ["Run", "release"])]
+    [InlineData("io 5 hung", Traits = ["Run", "release"])]
     public void DirectAlertsHaveTheNamesAndLabelsThatPrometheusSends(string fault)
     {
         var incident = IncidentTable.Create([$"direct {fault}", "20:00", "", $"1:00 {fault}", ""]);

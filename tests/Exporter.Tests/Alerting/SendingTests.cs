@@ -117,7 +117,7 @@ public sealed class SendingTests : IDisposable
     public void RandomRestartsNeitherDropNorDuplicateAnAlert()
     {
         var random = new Random(14);
-        for (var kill = 0; kill < 100; kill++)
+        for (var kill = 0; kill < Sweep.Choose(8, 100); kill++)
         {
             using var folder = new TempFolder();
             var received = new ReceivedAlerts();

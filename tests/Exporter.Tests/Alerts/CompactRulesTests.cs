@@ -61,10 +61,10 @@ public sealed class CompactRulesTests
     /// <param name="until">The minute by which the page must have resolved.</param>
     [Theory]
     [InlineData("", "", 8)]
-    [InlineData("", "twice", 8)]
-    [InlineData("", "beside", 8)]
-    [InlineData("1:00 kill all", "", 8)]
-    [InlineData("3:00 exporters restart", "", 7)]
+    [InlineData("", "twice", 8, Traits = ["Run", "release"])]
+    [InlineData("", "beside", 8, Traits = ["Run", "release"])]
+    [InlineData("1:00 kill all", "", 8, Traits = ["Run", "release"])]
+    [InlineData("3:00 exporters restart", "", 7, Traits = ["Run", "release"])]
     public void ATestPageFiresOnceAndEndsByItself(string steps, string settings, int until)
     {
         var input = Play(12, $"2:00 exporter 1 test-page; {steps}", settings);
@@ -158,14 +158,14 @@ public sealed class CompactRulesTests
 
     [Theory]
     [InlineData("kill 2 3", "QuorumDown", "")]
-    [InlineData("kill 2 3", "QuorumDown", "twice")]
-    [InlineData("hang 3", "MemberFault", "beside")]
-    [InlineData("host z1 off", "HostsDown", "canary")]
-    [InlineData("host z1 off", "HostsDown", "canary beside")]
+    [InlineData("kill 2 3", "QuorumDown", "twice", Traits = ["Run", "release"])]
+    [InlineData("hang 3", "MemberFault", "beside", Traits = ["Run", "release"])]
+    [InlineData("host z1 off", "HostsDown", "canary", Traits = ["Run", "release"])]
+    [InlineData("host z1 off", "HostsDown", "canary beside", Traits = ["Run", "release"])]
     [InlineData("process PROXY blocked z1", "SomeClientsFail", "")]
-    [InlineData("io 5 hung", "DiskHung", "twice")]
-    [InlineData("io 5 failing", "DiskBroken", "step=60")]
-    [InlineData("hang 3", "MemberFault", "step=10")]
+    [InlineData("io 5 hung", "DiskHung", "twice", Traits = ["Run", "release"])]
+    [InlineData("io 5 failing", "DiskBroken", "step=60", Traits = ["Run", "release"])]
+    [InlineData("hang 3", "MemberFault", "step=10", Traits = ["Run", "release"])]
     public void OneFaultIsOnePageThroughRestarts(string fault, string page, string settings)
     {
         var input = Play(16, $"2:00 {fault}; 6:00 exporter 1 restart; 8:00 exporters restart", settings);

@@ -88,7 +88,7 @@ public sealed partial class ExampleConfigTests
     public async Task AlertmanagerExampleRoutesAlertsToTheExpectedReceiver(string receiver, params string[] labels) =>
         Assert.Equal(receiver, await ReceiverAsync(labels));
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public async Task EveryShippedAlertIsRoutedByItsSeverity()
     {
         foreach (var alert in AlertFiles.Alerts)

@@ -15,14 +15,16 @@ public sealed class FailingClientsTests
     /// <param name="expected">Each page as its name, its subject, and the minute before which it must open.</param>
     [Theory]
     [InlineData(Waves, "SomeClientsFail requests 5")]
-    [InlineData(WavesOfOneService, "SomeClientsFail requests through 10.4.1.1:9500 5")]
+    [InlineData(WavesOfOneService, "SomeClientsFail requests through 10.4.1.1:9500 5", Traits = ["Run", "release"])]
     [InlineData(
         "2:00 process ACCESS stranded z1; 2:35+0:40*14 service ACCESS off z1; 2:37+0:40*14 service ACCESS on z1",
-        "SomeClientsFail requests through 10.4.1.1:9500 4, SomeClientsFail requests 14"
+        "SomeClientsFail requests through 10.4.1.1:9500 4, SomeClientsFail requests 14",
+        Traits = ["Run", "release"]
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 13:00 failures 60",
-        "SomeClientsFail 10.4.0.1:9500 3, SomeClientsFail requests 15"
+        "SomeClientsFail 10.4.0.1:9500 3, SomeClientsFail requests 15",
+        Traits = ["Run", "release"]
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 13:00 failures 100",
@@ -30,22 +32,37 @@ public sealed class FailingClientsTests
     )]
     [InlineData(
         "1:00 service PROXY off z0; 13:00 failures 100",
-        "SomeClientsFail proxies of z0 3, SomeClientsFail requests 12, AllClientsFail requests 15"
+        "SomeClientsFail proxies of z0 3, SomeClientsFail requests 12, AllClientsFail requests 15",
+        Traits = ["Run", "release"]
     )]
-    [InlineData("1:00 failures 8; 13:00 failures 100", "SomeClientsFail requests 4, AllClientsFail requests 15")]
-    [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3")]
-    [InlineData("1:00 failures 100; 11:30 failures 0", "AllClientsFail requests 3")]
+    [InlineData(
+        "1:00 failures 8; 13:00 failures 100",
+        "SomeClientsFail requests 4, AllClientsFail requests 15",
+        Traits = ["Run", "release"]
+    )]
+    [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3", Traits = ["Run", "release"])]
+    [InlineData("1:00 failures 100; 11:30 failures 0", "AllClientsFail requests 3", Traits = ["Run", "release"])]
     [InlineData("1:00 kill 2 3; 4:00 start 2 3", "QuorumDown  2")]
-    [InlineData("0:01 traffic 0.5; 0:01 noise 2; 1:00 kill 2 3; 6:00 start 2 3", "QuorumDown  2")]
+    [InlineData(
+        "0:01 traffic 0.5; 0:01 noise 2; 1:00 kill 2 3; 6:00 start 2 3",
+        "QuorumDown  2",
+        Traits = ["Run", "release"]
+    )]
     [InlineData(
         "1:00 service PROXY off; 4:00 service PROXY on z1",
-        "AllClientsFail all proxies 3, SomeClientsFail requests 13"
+        "AllClientsFail all proxies 3, SomeClientsFail requests 13",
+        Traits = ["Run", "release"]
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 3:00 failures 100",
-        "SomeClientsFail 10.4.0.1:9500 3, AllClientsFail requests 5"
+        "SomeClientsFail 10.4.0.1:9500 3, AllClientsFail requests 5",
+        Traits = ["Run", "release"]
     )]
-    [InlineData("1:00 service PROXY off", "AllClientsFail all proxies 3, AllClientsFail requests 12")]
+    [InlineData(
+        "1:00 service PROXY off",
+        "AllClientsFail all proxies 3, AllClientsFail requests 12",
+        Traits = ["Run", "release"]
+    )]
     public void EachChangeForTheWorsePages(string steps, string expected)
     {
         var pages = Play(16, steps).GetSentPages(Matrix.Compact).OrderBy(page => page.From).ToList();
@@ -110,10 +127,15 @@ public sealed class FailingClientsTests
 
     [Theory]
     [InlineData("2:00 hang 3", "", "MemberFault")]
-    [InlineData("2:00 hang 3", "canary", "MemberFault")]
-    [InlineData("2:00 kill 2 3", "", "QuorumDown")]
-    [InlineData("2:00 kill 2 3", "beside", "QuorumDown")]
-    [InlineData("0:00 traffic 10; 2:00 io 1 hung; 2:10 failures 100", "access", "DiskHung")]
+    [InlineData("2:00 hang 3", "canary", "MemberFault", Traits = ["Run", "release"])]
+    [InlineData("2:00 kill 2 3", "", "QuorumDown", Traits = ["Run", "release"])]
+    [InlineData("2:00 kill 2 3", "beside", "QuorumDown", Traits = ["Run", "release"])]
+    [InlineData(
+        "0:00 traffic 10; 2:00 io 1 hung; 2:10 failures 100",
+        "access",
+        "DiskHung",
+        Traits = ["Run", "release"]
+    )]
     public void ACausePostponesThePageAboutClientsByTenMinutes(string steps, string settings, string cause)
     {
         var input = CompactRulesTests.Play(18, steps, settings);
@@ -129,8 +151,12 @@ public sealed class FailingClientsTests
     [Theory]
     [InlineData("2:00 failures 100; 5:00 traffic 0; 5:10 failures 0", "")]
     [InlineData("2:00 failures 100; 5:00 traffic 0; 9:00 exporters restart", "")]
-    [InlineData("0:01 traffic 0.05; 1:00 failures 50; 9:00 exporter 2 restart", "twice")]
-    [InlineData("0:01 traffic 0.1; 1:00 process ACCESS stranded z1; 6:00 exporter 2 restart", "twice")]
+    [InlineData("0:01 traffic 0.05; 1:00 failures 50; 9:00 exporter 2 restart", "twice", Traits = ["Run", "release"])]
+    [InlineData(
+        "0:01 traffic 0.1; 1:00 process ACCESS stranded z1; 6:00 exporter 2 restart",
+        "twice",
+        Traits = ["Run", "release"]
+    )]
     public void OnlyASeenSuccessResolvesThePage(string steps, string settings)
     {
         var pages = Play(16, steps, settings).GetSentPages(Matrix.Compact);

@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// every pair, and PAIRS=NUMBER another seed.</summary>
 public sealed class FaultPairTests
 {
-    private const int Sample = 6;
+    private static readonly int Sample = Sweep.Choose(0, 6);
 
     /// <summary>Each fault with its commands, and the minutes within which it pages alone.</summary>
     private static readonly Dictionary<string, (string Commands, int Minutes)> Faults = new()
@@ -51,6 +51,7 @@ public sealed class FaultPairTests
                         ("failed disk", "repair off"),
                         ("hung disk", "other hung disk"),
                     ])
+                    .SampleEvery(setting is null ? 3 : 1)
                 from order in new[] { pair, (pair.Item2, pair.Item1) }
                 where !Hides(order.Item1, order.Item2)
                 select (order.Item1, order.Item2, random.Next(1000)),

@@ -6,7 +6,7 @@ public sealed class IncidentTests
     /// <summary>Excludes exporter_cut_off, which needs several clusters and is covered by
     /// ClusterRegistryTests.</summary>
     public static TheoryData<string> CauseNames =>
-        [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"])];
+        [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"]).SampleEvery(4)];
 
     [Theory]
     [MemberData(nameof(CauseNames))]
@@ -112,10 +112,10 @@ public sealed class IncidentTests
 
     [Theory]
     [InlineData("4:50 fault 3 forward; 5:00 isolate 3")]
-    [InlineData("4:50 fault 3 garbage; 5:00 isolate 3")]
-    [InlineData("4:50 fault 3 auth; 4:55 exporters restart; 5:00 isolate 3")]
+    [InlineData("4:50 fault 3 garbage; 5:00 isolate 3", Traits = ["Run", "release"])]
+    [InlineData("4:50 fault 3 auth; 4:55 exporters restart; 5:00 isolate 3", Traits = ["Run", "release"])]
     // The restart makes the other members refresh their space statistics before member 3 does.
-    [InlineData("0:10 kill 3; 1:10 start 3; 5:30 isolate 3")]
+    [InlineData("0:10 kill 3; 1:10 start 3; 5:30 isolate 3", Traits = ["Run", "release"])]
     public void LiveHostsAreNotBlamedWhenAMemberIsPartitioned(string steps) =>
         Assert.Equal(["member_cut_off 10.0.0.3:9998"], FindCausesInSecondHalf(steps));
 

@@ -17,7 +17,7 @@ public sealed class PromtoolTests
             .OfType<AlertIncident>()
             .ToArray();
         Assert.InRange(sample.Length, 10, Incidents.Kinds.Count);
-        await AssertSameCompactAsync(sample);
+        await AssertSameCompactAsync([.. sample.SampleEvery(5)]);
     }
 
     /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its

@@ -75,6 +75,7 @@ public sealed class RestartedExporterTests
         var restarted = Restarted(incident, Matrix.Timeline(incident)).Evaluate(Matrix.Compact);
 
         AssertNoPageIsLost(name, whole, restarted);
+        Assert.Empty(whole.TicketNames.Intersect(Incidents.VariantTickets).Except(restarted.TicketNames));
         var addsPage = restarted
             .Pages.CountBy(page => (page.Alert, page.Labels))
             .Any(same => same.Value > whole.Pages.Count(page => (page.Alert, page.Labels) == same.Key));
@@ -143,7 +144,7 @@ public sealed class RestartedExporterTests
         var restarts = GetRestarts(incident, whole).ToList();
         return Played.GetOrAdd(
             $"{incident.Name} {string.Join(' ', restarts)}",
-            _ => IncidentRun.Play(incident with { Script = Script })
+            _ => IncidentRun.Play(incident.WithVariantTickets() with { Script = Script })
         );
 
         void Script(IncidentRun run)

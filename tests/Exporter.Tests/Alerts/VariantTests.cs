@@ -49,7 +49,7 @@ public sealed class VariantTests
         AssertAlertsResolve(incident, Matrix.Timeline(incident), timeline);
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void SingleExporterAbsentAlertFiresWhenAllExportersAreDown()
     {
         var timeline = IncidentRun.Play(Incidents.Named("the-exporters-are-gone")).Evaluate(Matrix.Rules);
@@ -58,7 +58,7 @@ public sealed class VariantTests
         Assert.Equal(("ExporterAbsent", "cluster=\"all clusters\""), (firing.Alert, firing.Labels));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void StoppedDemoRaisesNoAlertAndDoesNotMaskARealCluster()
     {
         var demo = IncidentRun.Play(Incidents.Named("a-demo-ends"), name: "demo");
@@ -68,7 +68,7 @@ public sealed class VariantTests
         Assert.Equal("ExporterAbsent", Assert.Single(beside.Firings).Alert);
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void SimultaneousIncidentsInTwoClustersRaiseIndependentAlerts()
     {
         var one = Incidents.Named("both-followers-killed");
@@ -89,7 +89,7 @@ public sealed class VariantTests
     public void NormalFailoverDoesNotPage()
     {
         Parallel.ForEach(
-            Enumerable.Range(1, 24),
+            Enumerable.Range(1, Sweep.Choose(4, 24)),
             new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = Ct },
             seed =>
             {
@@ -165,6 +165,7 @@ public sealed class VariantTests
         var expected = watching == ExporterPlacement.Sidecars ? incident.PagesWithSidecars : incident.PagesWithReplicas;
         Assert.Equal("", timeline.Errors);
         Assert.True(timeline.PageNames.SequenceEqual(expected ?? alone.PageNames), $"\n{alone}became\n{timeline}");
+        Assert.Empty(alone.TicketNames.Intersect(Incidents.VariantTickets).Except(timeline.TicketNames));
         AssertAlertsResolve(incident, alone with { Firings = [.. alone.Pages] }, timeline);
     }
 
@@ -189,7 +190,7 @@ public sealed class VariantTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void MemberStillDownFiresWithoutOutage()
     {
         var rules = Cli.RulesAndDashboards.CommandOutput.Run("rules", "--drop=Outage").Output;

@@ -10,7 +10,8 @@ namespace ClustermgrExporter.Tests.Cli;
 /// exporter.</summary>
 public sealed class StatusScenarioTests
 {
-    public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name), "isolate 2"];
+    public static TheoryData<string> Scenarios =>
+        [.. Scenario.All.Select(scenario => scenario.Name).SampleEvery(5), "isolate 2"];
 
     [Theory]
     [MemberData(nameof(Scenarios))]

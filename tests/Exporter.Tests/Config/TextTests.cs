@@ -9,7 +9,7 @@ public sealed class TextTests
     [Fact]
     public void DurationRoundTripsThroughFormatAndParse() =>
         Check.One(
-            FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000),
+            FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000),
             Prop.ForAll(
                 Arb.From(Gen.Choose(100, 3_600_000)),
                 milliseconds =>
@@ -50,7 +50,7 @@ public sealed class TextTests
     [Fact]
     public void QuotedValueIsAlwaysShortAndFreeOfControlCharacters() =>
         Check.One(
-            FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000),
+            FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000),
             Prop.ForAll<string?>(text =>
             {
                 var quoted = Quoted.From(text ?? "");

@@ -210,9 +210,9 @@ public sealed class PeerDiscoveryTests : IDisposable
 
     [Theory]
     [InlineData(1, true)]
-    [InlineData(2, true)]
-    [InlineData(1, false)]
-    [InlineData(2, false)]
+    [InlineData(2, true, Traits = ["Run", "release"])]
+    [InlineData(1, false, Traits = ["Run", "release"])]
+    [InlineData(2, false, Traits = ["Run", "release"])]
     public async Task FirewalledPeersRaiseVoterMismatchButNoIncident(int beside, bool isFromTheStart)
     {
         var isClosed = isFromTheStart;
@@ -259,7 +259,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         await registry.StopAsync();
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public async Task SidecarsThatRequireALoginAreQueriedOnceAndAHintIsLogged()
     {
         _intercept = url => url.Port == 19998 ? new(HttpStatusCode.Unauthorized) : null;

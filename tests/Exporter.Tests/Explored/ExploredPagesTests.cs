@@ -59,7 +59,9 @@ public sealed class ExploredPagesTests
     [Fact]
     public void NoPageIsMissedNoneOpensAfterItsFaultAndEachEnds()
     {
-        var seeds = ExploredTests.SelectSeeds(Environment.GetEnvironmentVariable("EXPLORE") ?? "1-25");
+        var seeds = ExploredTests.SelectSeeds(
+            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose("1-2", "1-25")
+        );
         var (mistakes, played) = (new ConcurrentBag<string>(), 0);
 
         Parallel.ForEach(
@@ -76,7 +78,7 @@ public sealed class ExploredPagesTests
             }
         );
 
-        Console.Error.WriteLine($"{played} incidents played with the compact rules");
+        ExploredTests.Report($"{played} incidents played with the compact rules");
         Assert.True(mistakes.IsEmpty, string.Join('\n', mistakes));
     }
 

@@ -56,7 +56,7 @@ public sealed class LabelTextTests
         var values = Gen.Select(Gen.ArrayOf(chars), array => new string(array));
 
         Prop.ForAll(Arb.From(Gen.Two(values)), pair => Survives(pair.Item1, pair.Item2))
-            .Check(FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(2000));
+            .Check(FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(2000));
     }
 
     private static bool Survives(string first, string second)

@@ -22,11 +22,11 @@ public sealed class FaultFileTests
     /// <summary>After a rollback to 1.4.0, faults.json stays as it is until the next upgrade.</summary>
     [Theory]
     [InlineData("kill 2 3", "start 2 3", true)]
-    [InlineData("kill 2 3", "start 2 3", false)]
+    [InlineData("kill 2 3", "start 2 3", false, Traits = ["Run", "release"])]
     [InlineData("io 5 hung", "io 5 none", true)]
-    [InlineData("io 5 hung", "io 5 none", false)]
-    [InlineData("", "disk 5 repaired", true)]
-    [InlineData("", "disk 5 repaired", false)]
+    [InlineData("io 5 hung", "io 5 none", false, Traits = ["Run", "release"])]
+    [InlineData("", "disk 5 repaired", true, Traits = ["Run", "release"])]
+    [InlineData("", "disk 5 repaired", false, Traits = ["Run", "release"])]
     public async Task AnOldFilePagesForNoFaultThatIsOver(string fault, string meanwhile, bool isDated)
     {
         using var recorded = new RecordedCluster();
@@ -45,9 +45,9 @@ public sealed class FaultFileTests
 
     [Theory]
     [InlineData("kill 3", "", false)]
-    [InlineData("io 5 hung", "", false)]
-    [InlineData("", "disk 5 repaired", true)]
-    [InlineData("", "disk 5 repaired", false)]
+    [InlineData("io 5 hung", "", false, Traits = ["Run", "release"])]
+    [InlineData("", "disk 5 repaired", true, Traits = ["Run", "release"])]
+    [InlineData("", "disk 5 repaired", false, Traits = ["Run", "release"])]
     public async Task APageNeedsNoNewDelayAfterAShortRestart(string fault, string meanwhile, bool isDated)
     {
         using var recorded = new RecordedCluster();

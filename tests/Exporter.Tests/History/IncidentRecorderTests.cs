@@ -45,7 +45,7 @@ public sealed class IncidentRecorderTests : IDisposable
 
     [Theory]
     [InlineData(20)]
-    [InlineData(200)]
+    [InlineData(200, Traits = ["Run", "release"])]
     public void EachCauseHasItsOwnRowWithItsOwnEnd(int seconds)
     {
         _recorded.Run(seconds, "disk 5 repairing");
@@ -200,7 +200,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Equal("disks_broken", Assert.Single(_recorded.Incidents, incident => incident.Ongoing).Cause);
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public async Task AStalledRepairStaysOneIncidentAcrossARestart()
     {
         using var recorded = new RecordedCluster(schedulersRun: true);

@@ -40,7 +40,7 @@ public sealed class JsonLineFormatterTests
     [Fact]
     public void AnyLoggedTextYieldsOneLineOfValidJson() =>
         Check.One(
-            FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(1000),
+            FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000),
             Prop.ForAll(
                 Arb.From(
                     Gen.ListOf(Gen.Choose(0, 0xffff).Select(code => (char)code)).Select(text => new string([.. text]))

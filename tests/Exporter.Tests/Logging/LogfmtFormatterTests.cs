@@ -28,7 +28,7 @@ public sealed class LogfmtFormatterTests
     [Fact]
     public void AnyValueRoundTripsThroughOneLogfmtLine() =>
         Check.One(
-            FsCheck.Config.QuickThrowOnFailure.WithReplay(1, 1).WithMaxTest(2000),
+            FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(2000),
             Prop.ForAll(
                 Arb.From(
                     Gen.ListOf(

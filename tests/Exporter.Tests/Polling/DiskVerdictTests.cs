@@ -107,9 +107,9 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData(ServerVersion.V35, "host 2 off", "host 2 on")]
-    [InlineData(ServerVersion.Master, "host 2 off", "host 2 on")]
-    [InlineData(ServerVersion.Master, "inspect 5 reset", "inspect 5 reset")]
-    [InlineData(ServerVersion.Master, "kill 1", "kill 2")]
+    [InlineData(ServerVersion.Master, "host 2 off", "host 2 on", Traits = ["Run", "release"])]
+    [InlineData(ServerVersion.Master, "inspect 5 reset", "inspect 5 reset", Traits = ["Run", "release"])]
+    [InlineData(ServerVersion.Master, "kill 1", "kill 2", Traits = ["Run", "release"])]
     public void CorruptionOutlastsItsCounterAndTheDiskList(ServerVersion version, string first, string second)
     {
         Start(new() { Version = version });

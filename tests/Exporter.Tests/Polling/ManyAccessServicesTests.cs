@@ -8,8 +8,8 @@ public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture
 {
     [Theory]
     [InlineData(100, "service ACCESS off")]
-    [InlineData(100, "process ACCESS stranded")]
-    [InlineData(256, "process ACCESS hung")]
+    [InlineData(100, "process ACCESS stranded", Traits = ["Run", "release"])]
+    [InlineData(256, "process ACCESS hung", Traits = ["Run", "release"])]
     public void AnOutageOfAllServicesPagesWithBoundedSeries(int count, string fault)
     {
         using var cluster = Start(count, [], out var polled);

@@ -105,7 +105,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
         Assert.Equal((2, false), (Risk.Worst?.Left, Risk.Worst?.IsWorstCase));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void CodeModesOfManyVolumesAreReadUntilTheRiskIsExact()
     {
         Start(

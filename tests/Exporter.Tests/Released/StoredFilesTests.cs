@@ -94,7 +94,9 @@ public sealed class StoredFilesTests
     }
 
     private static int Rounds =>
-        int.TryParse(Environment.GetEnvironmentVariable("DAMAGE_ROUNDS"), out var rounds) ? rounds : 12;
+        int.TryParse(Environment.GetEnvironmentVariable("DAMAGE_ROUNDS"), out var rounds)
+            ? rounds
+            : Sweep.Choose(1, 12);
 
     /// <summary>Replaces one value. Each kind of place is equally likely, however long its list is.</summary>
     private static (string Text, string Change) Edit(string text, Random random)

@@ -515,7 +515,7 @@ public sealed partial class StatusPageTests
         );
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public async Task PlotRangeCanBeTenMinutesAnHourOrTheWholeHistory()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(

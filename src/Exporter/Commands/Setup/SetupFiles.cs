@@ -83,7 +83,7 @@ internal sealed record SetupFiles(
                 .. Secrets
                     .Take(1)
                     .Select(_ =>
-                        "Store the secret:\nkubectl get namespace monitoring || kubectl create namespace monitoring\n"
+                        "Create the namespace monitoring unless it exists, and store the secret:\n"
                         + $"kubectl create secret generic clustermgr-secrets -n monitoring{secrets}"
                     ),
                 "Add the route to your pager (alertmanagerConfig), as \"Helm\" in docs/deploy.md shows.",

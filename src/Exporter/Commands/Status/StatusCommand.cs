@@ -69,7 +69,7 @@ internal static class StatusCommand
                     }
                     catch (OperationCanceledException) when (ct.IsCancellationRequested)
                     {
-                        ProgramConsole.Error.WriteLine("interrupted before every member responded");
+                        session.Error.WriteLine("interrupted before every member responded");
                         return options.Exit.Unknown;
                     }
                     catch (Exception e) when (e is not OutputLostException)
@@ -98,7 +98,7 @@ internal static class StatusCommand
             while (true)
             {
                 var reports = await read(last is null);
-                ProgramConsole.Out.Write(screen.Next(reports));
+                session.Out.Write(screen.Next(reports));
                 last = options.Exit.GetCode(reports);
                 if (options.Watch is not { } interval)
                 {
@@ -131,7 +131,7 @@ internal static class StatusCommand
             Volumes = options.ScansAll,
             NeedsProof = options.Exit.TellsPagesApart,
             SimulatedRemoval = options.SimulatedRemoval,
-            Progress = text => ProgramConsole.Error.WriteLine(text),
+            Progress = text => session.Error.WriteLine(text),
         };
         return ShowAsync(
             async isFirst =>
@@ -164,7 +164,7 @@ internal static class StatusCommand
             SlowWork.AwaitWithNoticeAsync(
                 poll.PollAsync(targets.Contains, stop),
                 $"asking {Pluralizer.Count(targets.Sum(cluster => cluster.Members.Length), "member")} …",
-                isFirst && ProgramConsole.Size() is not null ? ProgramConsole.Error.WriteLine : _ => { },
+                isFirst && ProgramConsole.Size() is not null ? session.Error.WriteLine : _ => { },
                 TimeProvider.System
             );
     }

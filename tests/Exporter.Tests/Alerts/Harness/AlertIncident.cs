@@ -131,5 +131,11 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
             RefreshInterval = TimeSpan.FromSeconds(10),
         };
 
+    public AlertIncident WithVariantTickets() =>
+        this with
+        {
+            DecidesTickets = Tickets.Intersect(Incidents.VariantTickets).Any(),
+        };
+
     public override string ToString() => Name;
 }

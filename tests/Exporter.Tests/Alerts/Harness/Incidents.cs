@@ -21,6 +21,11 @@ internal static class Incidents
         ],
     ];
 
+    /// <summary>The tickets that are also checked with replicas, sidecars and restarts.</summary>
+    public static string[] VariantTickets => ["ReadOnlyMember", "DiskCorrupt", "MemberAuthRefused"];
+
+    private static string[] VariantPages => ["QuorumDown", "MemberFault", "HostsDown", "DiskHung", "SomeClientsFail"];
+
     private static TimeSpan MaxUsualLength => TimeSpan.FromMinutes(20);
 
     public static IReadOnlyList<AlertIncident> All { get; } = [.. Kinds.SelectMany(kind => kind)];
@@ -32,20 +37,35 @@ internal static class Incidents
     /// <summary>The names of the incidents to test in this run.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
 
-    /// <summary>Selects the matching incidents of at most 20 minutes, and the longer ones that guard against a missed
-    /// or a false page.</summary>
-    public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) =>
-        Select(isMeant, incident => incident.Length <= MaxUsualLength || GuardsAPage(incident));
+    /// <summary>The incidents of every run: the shortest one for each page and each ticket, and all that stay just
+    /// below a page.</summary>
+    private static HashSet<string> Usual { get; } =
+    [
+        .. SelectShortest(
+            incident => incident.Length <= MaxUsualLength || GuardsAPage(incident),
+            incident => incident.Tickets.Concat(incident.Raises.Where(IsCompactAlert)).Concat(incident.Pages ?? [])
+        ),
+        .. All.Where(incident => incident.JustBelow is { } alert && IsPage(alert)).Select(incident => incident.Name),
+    ];
 
-    /// <summary>Selects a small sample for tests that simulate incidents again: the shortest incident for each paging
-    /// alert, if it lasts at most 20 minutes.</summary>
+    public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) => Select(isMeant, Usual);
+
+    /// <summary>Selects a sample for tests that simulate incidents again: the shortest one for some pages and
+    /// tickets.</summary>
     public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
-        Select(isMeant, incident => incident.Length <= MaxUsualLength && SelectFastest(incident, isMeant).Any(IsPage));
+        Select(
+            isMeant,
+            SelectShortest(
+                incident => isMeant(incident) && incident.Length <= MaxUsualLength,
+                incident =>
+                    incident.Tickets.Intersect(VariantTickets).Concat(VariantPages.Intersect(incident.Pages ?? []))
+            )
+        );
 
-    /// <summary>Selects the incidents that match the regular expression in the INCIDENT environment variable
-    /// (tests/release.sh sets it), or the usual incidents if it is unset.</summary>
+    /// <summary>Selects the incidents that match the regular expression in the INCIDENT environment variable.
+    /// Without it, a sweep plays all incidents, and any other run the usual ones.</summary>
     /// <exception cref="InvalidOperationException">INCIDENT matches no incident.</exception>
-    private static TheoryData<string> Select(Func<AlertIncident, bool> isMeant, Func<AlertIncident, bool> isUsual)
+    private static TheoryData<string> Select(Func<AlertIncident, bool> isMeant, HashSet<string> usual)
     {
         var asked = Environment.GetEnvironmentVariable("INCIDENT");
         var matching = All.Where(incident => Regex.IsMatch(incident.Name, asked ?? "")).ToList();
@@ -54,17 +74,25 @@ internal static class Incidents
             [
                 .. matching
                     .Where(isMeant)
-                    .Where(incident => asked is not null || isUsual(incident))
+                    .Where(incident => asked is not null || Sweep.IsOn || usual.Contains(incident.Name))
                     .Select(incident => incident.Name),
             ]
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
-    /// <summary>Returns the alerts for which this incident is the shortest one that raises them.</summary>
-    private static IEnumerable<string> SelectFastest(AlertIncident incident, Func<AlertIncident, bool> isMeant) =>
-        incident.Raises.Where(alert =>
-            FindShortest(other => isMeant(other) && other.Raises.Contains(alert))!.Name == incident.Name
-        );
+    /// <summary>Returns the name of the shortest incident for each alert.</summary>
+    private static HashSet<string> SelectShortest(
+        Func<AlertIncident, bool> isMeant,
+        Func<AlertIncident, IEnumerable<string>> getAlerts
+    ) =>
+        [
+            .. from incident in All.Where(isMeant)
+            from alert in getAlerts(incident)
+            group incident by alert into raising
+            select raising.MinBy(incident => (incident.Also is not null, incident.Length))!.Name,
+        ];
+
+    private static bool IsCompactAlert(string alert) => Matrix.Compact.All.Any(rule => rule.ShortName == alert);
 
     /// <summary>DiskBroken does not count: most long incidents about tickets begin with a broken disk.</summary>
     private static bool GuardsAPage(AlertIncident incident) =>

@@ -13,6 +13,11 @@ internal sealed class InputSeries(TimeSpan interval)
 
     public int Scrapes { get; private set; }
 
+    public bool BeginsWithoutCluster =>
+        !_runs.Any(series =>
+            series.Key.StartsWith("clustermgr_up{", StringComparison.Ordinal) && series.Value[0].Start == 0
+        );
+
     /// <summary>Appends one scrape.</summary>
     /// <param name="samples">Values keyed by series, written as name{labels}.</param>
     public void Add(IEnumerable<KeyValuePair<string, string>> samples)

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Simulates each incident once and caches the results. The shipped rules also see a healthy cluster ten times
-/// as large, which must raise no alerts and must not affect those of the incident.</summary>
+/// <summary>Simulates each incident once and caches the results. In a sweep, the classic rules also see a healthy cluster
+/// ten times as large, which must raise no alerts and must not affect those of the incident.</summary>
 internal static class Matrix
 {
     public const string Other = "other";
@@ -35,7 +35,8 @@ internal static class Matrix
         Timelines.GetOrAdd($"{incident.Name}-compact", _ => new(() => Alone(incident).Evaluate(Compact))).Value;
 
     /// <summary>Returns the scraped series of the incident together with those of the healthy cluster.</summary>
-    public static InputSeries Input(AlertIncident incident) => Alone(incident).Beside(Well(incident));
+    public static InputSeries Input(AlertIncident incident) =>
+        NeedsNeighbor(incident) ? Alone(incident).Beside(Well(incident)) : Alone(incident);
 
     /// <summary>Returns the scraped series of the incident, without the healthy cluster.</summary>
     public static InputSeries Alone(AlertIncident incident) =>
@@ -58,9 +59,14 @@ internal static class Matrix
             )
             .Value;
 
-    /// <summary>Returns the series of other exporters than the incident's own, without their tickets.</summary>
+    /// <summary>Returns the series of other exporters than the incident's own.</summary>
     public static InputSeries Alone(AlertIncident incident, ExporterPlacement watching) =>
-        Inputs.GetOrAdd($"{incident.Name} {watching}", _ => new(() => IncidentRun.Play(incident, watching))).Value;
+        Inputs
+            .GetOrAdd(
+                $"{incident.Name} {watching}",
+                _ => new(() => IncidentRun.Play(incident.WithVariantTickets(), watching))
+            )
+            .Value;
 
     /// <summary>Returns the API responses from the moment when the most conditions were active.</summary>
     public static Web.ApiAnswers Api(AlertIncident incident)
@@ -76,14 +82,21 @@ internal static class Matrix
     /// length.</summary>
     public static InputSeries Well(AlertIncident like)
     {
-        var longest = like.LabelsClash is not null
-            ? like
-            : Incidents
-                .All.Where(other => (other.StepSeconds, other.PollSeconds) == (like.StepSeconds, like.PollSeconds))
-                .Where(other => other.LabelsClash is null)
-                .MaxBy(other => other.Length)!;
+        var longest =
+            like.LabelsClash is not null || !Sweep.IsOn
+                ? like
+                : Incidents
+                    .All.Where(other => (other.StepSeconds, other.PollSeconds) == (like.StepSeconds, like.PollSeconds))
+                    .Where(other => other.LabelsClash is null)
+                    .MaxBy(other => other.Length)!;
         return HealthyInputs.GetOrAdd(longest.Name, _ => new(() => PlayHealthy(longest))).Value;
     }
+
+    /// <summary>Alerts about scraping depend on whether another cluster is scraped.</summary>
+    private static bool NeedsNeighbor(AlertIncident incident) =>
+        Sweep.IsOn
+        || Alone(incident).BeginsWithoutCluster
+        || incident.Raises.Any(alert => AlertTraits.Of(alert).NeedsPrometheus);
 
     private static InputSeries PlaySecond(AlertIncident second) =>
         IncidentRun

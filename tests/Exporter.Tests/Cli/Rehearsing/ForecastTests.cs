@@ -16,9 +16,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
 
     /// <summary>Four representative scenarios, or all of them if INCIDENT is set, as tests/release.sh does.</summary>
     public static TheoryData<string> Scenarios =>
-        Environment.GetEnvironmentVariable("INCIDENT") is null
-            ? ["quorum-lost", "idc-lost", "repair-off", "proxies-lost"]
-            : [.. Scenario.All.Select(scenario => scenario.Name)];
+        !Sweep.IsOn ? ["quorum-lost"] : [.. Scenario.All.Select(scenario => scenario.Name)];
 
     [Theory]
     [MemberData(nameof(Scenarios))]
