@@ -499,6 +499,10 @@ describe("API server", () => {
     const document = readFileSync("docs/deploy.md", "utf8");
     assert.ok(documentedValues[0].trimEnd().split("\n").length <= 10, "the values have more than ten lines");
     writeFileSync(join(work, "values.yaml"), documentedValues.join(""));
+    for (const file of ["PAGERDUTY_KEY_FILE", "URL_FILE"]) writeFileSync(join(work, file), "http://receiver/\n");
+    run("bash", ["-ec", `cd ${work}; ${/^kubectl get namespace.*\n.*create secret.*/m.exec(document)[0]}`]);
+    const secret = run("kubectl", ["-n", "monitoring", "get", "secret", "clustermgr-receivers", "-o", "jsonpath={.data.tickets}"]);
+    assert.equal(atob(secret.stdout), "http://receiver/");
     const args = /^helm (install .*)$/m.exec(document)[1].split(" ");
     run("helm", args.map((arg) => (arg === "values.yaml" ? join(work, arg) : arg)));
     const installed = names(listObjects("monitoring"));
