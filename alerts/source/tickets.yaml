@@ -471,6 +471,13 @@
     labels: { severity: ticket }
     annotations: *condition
 
+  # In Prometheus, MemberDown reports a sidecar during the first hour in which it is not scraped.
+  - alert: ClustermgrSidecarDown
+    expr: cluster:clustermgr_condition:best{condition="sidecar_down"} == 1 unless ignoring (condition) cluster:clustermgr_condition:best{condition="member_unwatched"}
+    for: 5m
+    labels: { severity: ticket }
+    annotations: *condition
+
   - alert: ClustermgrSchedulerAuthRefused
     expr: cluster:clustermgr_condition:best{condition="scheduler_auth_refused"} == 1
     for: 5m

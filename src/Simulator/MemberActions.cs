@@ -94,7 +94,11 @@ public static class MemberActions
         cluster.UpdateLinks(member, m => m.IsolatedAt ??= cluster.State.Now);
 
     public static void Heal(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateLinks(member, m => m.IsolatedAt = null);
+        cluster.UpdateLinks(member, m => (m.IsolatedAt, m.ApartFrom) = (null, null));
+
+    /// <summary>Cuts the link between two members, until the first is healed. Both still reach the others.</summary>
+    public static void Separate(this SimulatedCluster cluster, ulong member, ulong other) =>
+        cluster.UpdateLinks(member, m => m.ApartFrom = other);
 
     public static void SetFaults(this SimulatedCluster cluster, ulong member, MemberFaults faults) =>
         cluster.UpdateMember(

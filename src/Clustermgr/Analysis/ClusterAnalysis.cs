@@ -9,6 +9,7 @@ using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Sidecars;
 
 namespace Clustermgr.Analysis;
 
@@ -75,6 +76,23 @@ public sealed class ClusterAnalysis
 
     /// <summary>The analysis of all members. Differs from this instance only in a sidecar's one-member view.</summary>
     public ClusterAnalysis Whole { get; }
+
+    /// <summary>The source of the gauges of space, disks and volumes. Among sidecars, that of the leader reports them.
+    /// While it cannot, the working sidecar with the lowest node id does.</summary>
+    public DiskAnalysis ReportedStorage
+    {
+        get
+        {
+            var working = Snapshot.Sidecars.Where(peer => peer.Report?.NodeId is not null);
+            var standsIn =
+                Snapshot.Sidecars.FirstOrDefault(peer => peer.Member == Whole.Raft.Leader?.Name)
+                    is { State: SidecarState.Gone }
+                        or { Report: { NodeId: null } }
+                && Snapshot.Members is [{ Up: true, NodeId: var own }]
+                && working.All(peer => peer.Node > own);
+            return standsIn ? Whole.Storage : Storage;
+        }
+    }
 
     /// <summary>The analysis that /metrics exposes. A sidecar exposes only its own member, and the alerting rules
     /// combine all sidecars, because in a network partition each sidecar sees the other side as down.</summary>

@@ -7,6 +7,7 @@ using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Sidecars;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
 using Clustermgr.Sources.Volumes;
@@ -192,4 +193,18 @@ public sealed record ClusterSnapshot
     /// that is partitioned.</summary>
     public bool MayBePartitioned =>
         Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2 <= Members.Length;
+
+    /// <summary>The sidecars of the other members; empty in a central exporter.</summary>
+    public ImmutableArray<SidecarRecord> Sidecars { get; init; } = [];
+
+    /// <summary>The pages on which another sidecar votes 0.</summary>
+    public IEnumerable<PageLabels> ClearedByPeers => Sidecars.SelectMany(peer => peer.Report?.Clear ?? []).Distinct();
+
+    /// <summary>True for a sidecar that reaches no majority of the members' hosts. Either those hosts are down, or its
+    /// own host is partitioned.</summary>
+    public bool IsCutOff => Settings.Beside is not null && Members.Count(IsHostReached) * 2 <= Members.Length;
+
+    private bool IsHostReached(MemberRecord member) =>
+        member.Unresponsiveness != Unresponsiveness.Unreachable
+        || Sidecars.Any(sidecar => sidecar.Member == member.Name && sidecar.Answers);
 }

@@ -119,6 +119,7 @@ public static class SnapshotUpdates
         return before with
         {
             Settings = settings,
+            Sidecars = settings.Beside is null ? [] : before.Sidecars,
             Members =
             [
                 .. initial.Members.Select(member => members.GetValueOrDefault((member.Name, member.Address), member)),

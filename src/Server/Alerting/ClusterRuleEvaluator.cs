@@ -1,4 +1,5 @@
 using Clustermgr.Analysis;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Polling;
@@ -121,6 +122,23 @@ internal sealed class ClusterRuleEvaluator(
         {
             // Ignore rendering errors: only this metric family is lost, and /metrics reports the same error.
             samples.Render(family, analysis, static (_, _) => { });
+        }
+        // The compact rules then take the vote, as they do in Prometheus.
+        foreach (var clear in Rules.Profile.Shipped == RuleProfile.Compact ? analysis.Snapshot.ClearedByPeers : [])
+        {
+            Add(
+                "clustermgr_page",
+                [
+                    new("cluster", analysis.Snapshot.Cluster),
+                    new("instance", "peers"),
+                    new("page", clear.Page),
+                    new("subject", clear.Subject),
+                    new("host", clear.Host),
+                    new("disk_id", clear.DiskId),
+                ],
+                sample,
+                0
+            );
         }
     }
 

@@ -2,11 +2,13 @@ using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Discovery;
 
-/// <summary>In sidecar mode, discovers the other members of the cluster from the leader's peer list.</summary>
+/// <summary>In sidecar mode, discovers the other members of the cluster from the leader's peer list, and polls
+/// their sidecars.</summary>
 /// <param name="onChanged">Reapplies the configuration, which calls <see cref="Expand"/>.</param>
 /// <param name="file">Persists the members across restarts; null to disable persistence.</param>
 internal sealed class PeerDiscovery(
@@ -22,9 +24,11 @@ internal sealed class PeerDiscovery(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
+    private static readonly TimeSpan VoteInterval = TimeSpan.FromSeconds(5);
+
     private readonly CancellationTokenSource _stop = new();
     private readonly CollectorFactory _collectors = new(time);
-    private readonly NeighbourNames _names = new();
+    private readonly SidecarClient _sidecars = new(time);
     private readonly HashSet<string> _warned = [];
 
     /// <summary>The last name of each peer, in case it is found again while its sidecar is down.</summary>
@@ -50,7 +54,11 @@ internal sealed class PeerDiscovery(
         if (_running is null)
         {
             _found = file?.Load(own);
-            _running = new PollScheduler(time, log).RunAsync(FirstInterval, FirstInterval, PollAsync, _stop.Token);
+            var scheduler = new PollScheduler(time, log);
+            _running = Task.WhenAll(
+                scheduler.RunAsync(FirstInterval, FirstInterval, PollAsync, _stop.Token),
+                scheduler.RunAsync(VoteInterval, VoteInterval / 2, ReadVotesAsync, _stop.Token)
+            );
         }
         var others = GetKnown(own);
         var expanded = sidecar with
@@ -159,7 +167,7 @@ internal sealed class PeerDiscovery(
                 .Select(NameAsync)
         );
         var address = PeerLocator.GetHost(leader.Peers.First(peer => peer.Id == member.NodeId)) + $":{own.Url.Port}";
-        if (_names.WasRefused && own.Name != address)
+        if (_sidecars.WasRefused && own.Name != address)
         {
             WarnOnce(
                 "the other sidecars need a login or a private certificate, so they call this member "
@@ -183,15 +191,44 @@ internal sealed class PeerDiscovery(
 
         async Task<FoundPeer> NameAsync(FoundPeer peer)
         {
-            if (OwnUrl is not { } pages)
+            if (OwnUrl is null)
             {
                 return peer;
             }
-            var exporter = new UriBuilder(pages) { Host = new Uri(peer.Url).Host }.Uri;
-            var name = await _names.FindAsync(exporter, cluster.Name, peer.Node, connections, ct);
-            return peer with { Name = name ?? _formerNames.GetValueOrDefault((peer.Node, peer.Url), peer.Name) };
+            var name = await _sidecars.FindNameAsync(LocateSidecar(peer), cluster.Name, peer.Node, connections, ct);
+            return peer with
+            {
+                Name = name ?? _formerNames.GetValueOrDefault((peer.Node, peer.Url), peer.Name),
+                HasSidecar = peer.HasSidecar || name is not null,
+            };
         }
     }
+
+    /// <summary>Runs in its own loop, so that a slow search for members delays no vote.</summary>
+    private async Task ReadVotesAsync(CancellationToken ct)
+    {
+        if (
+            OwnUrl is null
+            || FindSidecar(_config!) is not { Members: [var own] } cluster
+            || registry.Find(cluster.Name) is not { Cluster.Beside: not null } poller
+        )
+        {
+            return;
+        }
+        using var connections = registry.Connect(cluster);
+        poller.UseSidecars([.. await Task.WhenAll(GetKnown(own).Select(ReadAsync))]);
+
+        async Task<SidecarRecord> ReadAsync(FoundPeer peer) =>
+            await _sidecars.ReadAsync(LocateSidecar(peer), cluster.Name, peer, connections, ct)
+            ?? poller
+                .Publication.Snapshot.Sidecars.FirstOrDefault(known =>
+                    (known.Member, known.Node) == (peer.Name, peer.Node)
+                )
+                ?.AddMiss()
+            ?? new(peer.Name, peer.Node, peer.HasSidecar ? SidecarState.Gone : SidecarState.NeverSeen);
+    }
+
+    private Uri LocateSidecar(FoundPeer peer) => new UriBuilder(OwnUrl!) { Host = new Uri(peer.Url).Host }.Uri;
 
     private static string DescribeName(string name, MemberConfig own) =>
         $"set beside: {{ name: \"{name}\", url: \"{own.Url.GetLeftPart(UriPartial.Authority)}\" }}, "

@@ -44,6 +44,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
                 .Concat(paging.Pending)
             let key = pending.Page.Key
             where !(key.IsAboutImpact && isCausePending) && !Alerts.Any(alert => alert.PageKey == key)
+            where !snapshot.ClearedByPeers.Contains(key.ToLabels())
             join rule in PagesWithoutFor on $"{key.Kind}" equals rule.Name
             select rule with
             {

@@ -1,5 +1,6 @@
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Sidecars;
 
 namespace ClustermgrExporter.Polling;
 
@@ -24,6 +25,9 @@ internal sealed class ClusterPoller(
 
     public void RaiseTestPage(string subject) =>
         collector.State.Apply(before => before with { TestPage = new(subject, before.At) });
+
+    public void UseSidecars(ImmutableArray<SidecarRecord> sidecars) =>
+        collector.State.Apply(before => before with { Sidecars = sidecars });
 
     /// <summary>Whether this poller can keep running unchanged under a new configuration.</summary>
     public bool Matches(ClusterConfig other, ExporterConfig otherConfig) =>

@@ -87,6 +87,9 @@ internal sealed class ClusterRegistry(
             .Select(host => ("probes", $"Hosts cannot be probed: {host.Probes.LocalReason}"))
             .Distinct();
 
+    /// <summary>The cluster on one of whose hosts this exporter runs; null in a central exporter.</summary>
+    public ClusterPoller? Sidecar => Clusters.FirstOrDefault(poller => poller.Cluster.OwnMember is not null);
+
     public ClusterPoller? Find(string name) => _pollers.GetValueOrDefault(name)?.Poller;
 
     /// <param name="listing">A hint on where to find all cluster names, shown if no name is similar.</param>

@@ -7,6 +7,12 @@ internal sealed class AlertingTelemetry
 
     public string Failure { get; set; } = "";
 
+    /// <summary>The keys of the alerts that this exporter keeps firing in Alertmanager.</summary>
+    public IReadOnlyList<string> Sending { get; set; } = [];
+
+    /// <summary>Why no Alertmanager accepts alerts; null if one does, or none is configured.</summary>
+    public string? DeliveryFailure { get; set; }
+
     public ConcurrentDictionary<(string Alertmanager, string Outcome), long> Sent { get; } = new();
 
     public ConcurrentDictionary<string, long> Dropped { get; } = new();

@@ -61,7 +61,7 @@ internal sealed class WebEndpoints
             context =>
                 ApiDocument.WriteAsync(
                     context,
-                    ExporterDocument.Create(options, exporterMetrics.Telemetry),
+                    ExporterDocument.Create(options, exporterMetrics.Telemetry, registry),
                     ApiJsonContext.Default.ExporterDocument
                 )
         );

@@ -117,7 +117,14 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     public ulong AppliedIndex => LastIndex - Math.Min(LagEntries, LastIndex);
 
     public bool Reaches(Member other) =>
-        Alive && other.Alive && (this == other || (IsolatedAt is null && other.IsolatedAt is null));
+        Alive
+        && other.Alive
+        && (this == other || (IsolatedAt is null && other.IsolatedAt is null && !IsApartFrom(other)));
+
+    /// <summary>A member to which only the link from this one is cut.</summary>
+    public ulong? ApartFrom { get; set; }
+
+    public bool IsApartFrom(Member other) => ApartFrom == other.Id || other.ApartFrom == Id;
 
     /// <summary>Whether this member is the given leader, or is connected to it and follows it in the same
     /// term.</summary>

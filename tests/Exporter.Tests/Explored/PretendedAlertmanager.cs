@@ -5,6 +5,8 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
 {
     private readonly Dictionary<string, (DateTimeOffset Starts, DateTimeOffset Ends)> _alerts = [];
 
+    public Dictionary<string, string> Summaries { get; } = [];
+
     public bool IsDown { get; set; }
 
     /// <summary>The label sets of the firing alerts, except the Watchdog alert, which always fires.</summary>
@@ -42,6 +44,7 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
             ends = old.Ends > ends && (ends > now || old.Ends <= now) ? old.Ends : ends;
         }
         _alerts[key] = (starts, ends);
+        Summaries[key] = $"{alert["annotations"]?["summary"]}";
     }
 
     private static DateTimeOffset Parse(JsonNode? time) =>
@@ -56,7 +59,10 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
             {
                 throw new HttpRequestException("down", new SocketException((int)SocketError.ConnectionRefused));
             }
-            JsonNode.Parse(body)!.AsArray().ToList().ForEach(alert => to.Take(alert!));
+            lock (to._alerts)
+            {
+                JsonNode.Parse(body)!.AsArray().ToList().ForEach(alert => to.Take(alert!));
+            }
             return new(HttpStatusCode.OK) { Content = new StringContent("") };
         }
     }

@@ -1,3 +1,5 @@
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Tests.Support;
 
 /// <summary>Connects to a simulated cluster from the host of a member, including its network partitions.</summary>
@@ -7,9 +9,18 @@ internal sealed class SidecarHandler(SimulatedCluster cluster, TimeProvider cloc
 {
     private static readonly HttpRequestOptionsKey<Action<bool>> OnConnecting = new(ClustermgrTransport.OnConnecting);
 
+    public static Uri OwnUrl { get; } = new("http://127.0.0.1:19998/");
+
+    /// <summary>Returns the sidecar of a node; null if none is running.</summary>
+    public Func<int, (ClusterRegistry, AlertingTelemetry)?> FindSidecar { get; init; } = _ => null;
+
+    /// <summary>Whether packets to an address are dropped, apart from partitions of the members.</summary>
+    public Func<Uri, bool> IsBlocked { get; init; } = _ => false;
+
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
     {
-        if (beside is not null && cluster.Update(() => IsPartitionedFrom(request.RequestUri!.Authority)))
+        var url = request.RequestUri!;
+        if (beside is not null && (IsBlocked(url) || cluster.Update(() => IsPartitionedFrom(url.Host))))
         {
             if (request.Options.TryGetValue(OnConnecting, out var notify))
             {
@@ -17,14 +28,31 @@ internal sealed class SidecarHandler(SimulatedCluster cluster, TimeProvider cloc
             }
             await Task.Delay(Timeout.InfiniteTimeSpan, clock, ct);
         }
-        return await base.SendAsync(request, ct);
+        return url.Port == OwnUrl.Port ? AskSidecar(url) : await base.SendAsync(request, ct);
+    }
+
+    private HttpResponseMessage AskSidecar(Uri url)
+    {
+        var node = int.Parse(url.Host.Split('.')[^1], CultureInfo.InvariantCulture);
+        var (registry, alerting) = FindSidecar(node) ?? throw new HttpRequestException("refused");
+        var body =
+            url.AbsolutePath == ExporterDocument.Path
+                ? JsonSerializer.Serialize(
+                    new { sidecar = ExporterDocument.CreateReport(registry, alerting) },
+                    JsonSerializerOptions.Web
+                )
+                : $$"""{ "cluster": { "memberList": [{ "nodeId": "{{node}}", "name": "{{url.Host}}:9998" }] } }""";
+        return new() { Content = new StringContent(body) };
     }
 
     private bool IsPartitionedFrom(string host)
     {
         var members = cluster.State.Raft.Members;
-        return members.FindLast(member => member.HttpHost == host) is { } target
+        return members.FindLast(member => member.HttpHost.StartsWith($"{host}:", StringComparison.Ordinal))
+                is { } target
             && target.Id != beside
-            && members.Exists(member => (member == target || member.Id == beside) && member.IsolatedAt is not null);
+            && members.Exists(own =>
+                own.Id == beside && ((own.IsolatedAt ?? target.IsolatedAt) is not null || own.IsApartFrom(target))
+            );
     }
 }

@@ -32,7 +32,7 @@ public sealed class ClientRequests
         Dead =
         [
             .. snapshot
-                .Canaries.Where(canary => canary.IsUnresponsive)
+                .Canaries.Where(canary => canary.IsUnresponsive && !snapshot.IsCutOff)
                 .Select(canary => canary.Access)
                 .Union(Get(AccessState.Down).Select(access => access.Name)),
         ];
@@ -121,6 +121,7 @@ public sealed class ClientRequests
     public AccessState GetState(AccessRecord access) =>
         access switch
         {
+            { Probes.Verdict: ProbeOutcome.Unreachable } when Snapshot.IsCutOff => AccessState.Unmeasured,
             { Probes.Verdict: ProbeOutcome.Refused or ProbeOutcome.Hung or ProbeOutcome.Unreachable } =>
                 AccessState.Down,
             _ when Snapshot.At - access.SwitchedAt < LoadBalancerRetention => AccessState.LoadBalancer,

@@ -46,6 +46,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind MemberHangs = new(Scope.Member);
     public static readonly ConditionKind MemberForwarding = new(Scope.Member, Role.Informational);
     public static readonly ConditionKind MemberAuthRefused = new(Scope.Member, Role.Informational);
+    public static readonly ConditionKind SidecarDown = new(Scope.Member, Role.Informational);
     public static readonly ConditionKind MemberIsolated = new(Scope.Member);
     public static readonly ConditionKind ApplyStalled = new(Scope.Member);
     public static readonly ConditionKind ReadOnlyMember = new(Scope.Member);

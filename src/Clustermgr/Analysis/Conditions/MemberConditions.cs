@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Conditions;
@@ -13,6 +14,7 @@ internal static class MemberConditions
         [
             .. analysis.Members.Select(FindDown),
             .. FindHung(whole),
+            .. FindSidecarsDown(whole.Snapshot),
             // An explicit No overrides another sidecar that saw this member hung and can no longer reach it.
             .. snapshot
                 .Members.Where(member => snapshot.Settings.Sidecar && member.Up)
@@ -221,4 +223,17 @@ internal static class MemberConditions
             .Concat(
                 analysis.Members.Any(member => member.BlocksHeartbeats) ? [ConditionKind.HeartbeatsWait.Yes()] : []
             );
+
+    /// <summary>A sidecar that is down together with its member is part of that member's fault.</summary>
+    private static IEnumerable<Condition> FindSidecarsDown(ClusterSnapshot snapshot) =>
+        ConditionKind.SidecarDown.DecideEach(
+            isKnown: snapshot.Settings.Beside is null || !snapshot.Sidecars.IsEmpty,
+            from sidecar in snapshot.Sidecars
+            where sidecar.IsDown && snapshot.Members.Any(member => member.Name == sidecar.Member && member.Up)
+            select new Finding(
+                new(Member: sidecar.Member),
+                $"The sidecar of {sidecar.Member} {sidecar.Problem}.",
+                "Its member is running."
+            )
+        );
 }

@@ -92,6 +92,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
     /// <summary>Only a page about requests needs a successful one to end.</summary>
     public bool CanSee(Page page) =>
         CanSee(page.Key.Kind)
+        && !new SidecarPages(analysis.Snapshot).HasLostCounters(page.Key)
         && !_unknown.Except(page.Key.IsAboutRequests ? [] : OfRequests).Any(page.Needs)
         && (Working.Contains(page.Key) || !_blocked.Contains(page.Key));
 
@@ -119,7 +120,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
 
     public bool CanSee(PageKind kind) =>
         analysis.CanDecide
-        && !analysis.Snapshot.AreAllMembersDown
+        && analysis.Snapshot is { AreAllMembersDown: false, IsCutOff: false }
         && kind switch
         {
             PageKind.MonitoringBlind or PageKind.AllClientsFail or PageKind.SomeClientsFail => true,

@@ -11,6 +11,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     private static readonly TimeSpan DnsLag = TimeSpan.FromMinutes(1);
 
     private readonly StoragePages _storage = new(analysis, incidents, before);
+    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
     private readonly ClientPages _clients = new(analysis, incidents, before);
 
     public IEnumerable<PageCandidate> Find() =>
@@ -19,10 +20,11 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             .Concat(FindFaultyAccess())
             .Concat(FindSecondCauses())
             .Concat(FindLeaderGaps())
-            .Concat(FindIsolatedSidecar())
+            .Concat(_sidecar.Find())
             .Concat(_storage.Find())
-            .Select(WaitForOtherSidecars)
-            .Concat(_clients.Find());
+            .Concat(_clients.Find())
+            .Where(_sidecar.CanSee)
+            .Select(_sidecar.DoubtLostQuorum);
 
     /// <summary>Conditions that page by themselves. A later, larger fault may explain such a condition too, but does
     /// not end the page that it has opened.</summary>
@@ -101,38 +103,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
                 "Check the load, the disks and the logs of the members."
             );
         }
-
-        // A sidecar that knows no other member must assume the worst. Sidecars that see a quorum overrule it.
-        if (analysis.Snapshot is { AreAllMembersDown: true, Settings.Sidecar: true })
-        {
-            yield return new PageCandidate(key, PageTrigger.ClusterBlind, null, ConditionKind.ClusterBlind)
-            {
-                Scope = OutageScope.Cluster,
-            }.Saying("No sidecar sees a quorum.", "Start the members that are down.");
-        }
     }
-
-    /// <summary>Only its sidecar sees that a partitioned member rejects clients, and the others overrule that sidecar's
-    /// lost quorum. If the other hosts are really down, this page is a duplicate.</summary>
-    private IEnumerable<PageCandidate> FindIsolatedSidecar() =>
-        from member in analysis.Snapshot.Members
-        where
-            analysis.Snapshot.Settings.Sidecar
-            || (analysis.Snapshot.MayBePartitioned && member.Name == analysis.Snapshot.Settings.Beside)
-        where member is { Up: true, Reading: { Raft.Leader: 0, Blobnodes.Writable: 0 } }
-        select new PageCandidate(
-            new(PageKind.MemberFault, member.Name),
-            PageTrigger.MemberIsolated,
-            null,
-            ConditionKind.ClientsCannotWrite
-        )
-        {
-            Scope = OutageScope.Local,
-        }.Saying(
-            $"{member.Name} reaches no majority, and rejects clients.",
-            "If the other members have a leader, stop it until connectivity is restored.",
-            "Otherwise restore the quorum first."
-        );
 
     /// <summary>Moves a symptom to the pages of its cause; empty if the cause has none.</summary>
     private IEnumerable<PageCandidate> Attribute(PageCandidate symptom) =>
@@ -188,12 +159,4 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
                 _ => OutageScope.Cluster,
             },
         };
-
-    /// <summary>A sidecar that is partitioned with its member sees a lost quorum. The others can overrule it only
-    /// after their election.</summary>
-    private PageCandidate WaitForOtherSidecars(PageCandidate candidate) =>
-        candidate.Key.Kind == PageKind.QuorumDown
-        && analysis.Snapshot is { MayBePartitioned: true, Settings.Beside: not null }
-            ? candidate.Waiting(analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader))
-            : candidate;
 }

@@ -1,5 +1,8 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Sidecars;
 
 namespace Clustermgr.Analysis.Paging;
 
@@ -23,6 +26,18 @@ public sealed record PageKey(PageKind Kind, string Subject = "", string Host = "
     public bool IsAboutImpact => IsAboutClients && Subject is Measured or Inferred;
 
     internal bool IsAboutRequests => IsAboutClients && Subject.StartsWith(Measured, StringComparison.Ordinal);
+
+    /// <summary>Whether the page follows only from what the members answer, or fail to answer.</summary>
+    [JsonIgnore]
+    public bool IsInferredFromMembers => Kind == PageKind.MemberFault || (IsAboutClients && Subject == Inferred);
+
+    public PageLabels ToLabels() => new(LabelNames.ToLabel(Kind), Subject, Host, Disk);
+
+    internal static PageKey ForDisk(PageKind kind, DiskReading disk) =>
+        new(kind, $"disk {disk.Id}", disk.Host, $"{disk.Id}");
+
+    internal static PageKey ForDisksOf(PageKind kind, string host) =>
+        new(kind, $"disks of {host.Split("://")[^1]}", host);
 
     internal static PageKey ForProxies(string idc) => new(PageKind.SomeClientsFail, $"proxies of {idc}");
 

@@ -176,12 +176,18 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
     {
         // An all-clear for a kind would also resolve its open pages that have no vote.
         var undecided = pending.Concat(list.Open.Where(page => !page.HasVote).Select(page => page.Key)).ToList();
+        List<PageKey> current = [.. pending, .. list.Open.Select(page => page.Key)];
         return Kinds
             .Where(all => _evidence.CanRuleOut(all.Kind) && !undecided.Exists(key => key.Kind == all.Kind))
             .Where(all => all.Kind != PageKind.QuorumDown || _now >= list.QuorumVoteFrom)
             .Concat(list.Resolved.Where(_evidence.CanSee).Select(page => page.Key))
             .Concat(_evidence.Working)
-            .Except(pending.Concat(list.Open.Select(page => page.Key)));
+            .Concat(
+                _evidence.CanSee(PageKind.DiskBroken)
+                    ? new SidecarPages(analysis.Snapshot).FindHandledDisks(current)
+                    : []
+            )
+            .Except(current);
     }
 
     private IEnumerable<PageCandidate> Limit(IEnumerable<PageCandidate> candidates)

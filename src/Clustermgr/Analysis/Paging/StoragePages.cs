@@ -89,11 +89,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 .All(listed => Snapshot.Disks.HasLeftService(listed.Id) || host.Any(disk => disk.Id == listed.Id))
                 is true
         from same in host.GroupBy(disk =>
-            Choose(
-                new(kind, $"disk {disk.Id}", host.Key, $"{disk.Id}"),
-                [new(kind, $"disks of {host.Key.Split("://")[^1]}", host.Key)],
-                _ => isWhole
-            )
+            Choose(PageKey.ForDisk(kind, disk), [PageKey.ForDisksOf(kind, host.Key)], _ => isWhole)
         )
         select candidate with
         {

@@ -1,5 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Commands.Status;
 using ClustermgrExporter.Web.Api;
 
@@ -51,12 +52,41 @@ internal static class ExporterChecks
                         "start the exporter with --storage.path=DIR"
                     )
             );
+            checks.Add(status.Sidecar is { } sidecar ? CheckSidecars(sidecar) : []);
             return status;
         }
         catch (ExporterException e)
         {
             checks.Add(Fail(e));
             return null;
+        }
+    }
+
+    /// <summary>Reports what the running sidecar sees of the others, because only that decides its vote.</summary>
+    public static IEnumerable<Check> CheckSidecars(SidecarReport own)
+    {
+        const string Sidecars = "sidecars";
+        if (own.DeliveryFailure is { } failure)
+        {
+            yield return Check.Fail(Sidecars, $"this sidecar cannot deliver alerts: {failure}", "read its log");
+        }
+        if (own.Peers.Count == 0)
+        {
+            yield return Check.Skip(Sidecars, "no other member is known, so there is no vote", "try again in a minute");
+        }
+        foreach (var peer in own.Peers)
+        {
+            var detail = $"the sidecar of {peer.Member} {peer.Problem ?? "votes"}";
+            yield return peer switch
+            {
+                { Problem: null } => Check.Ok(Sidecars, detail),
+                { Down: true } => Check.Fail(Sidecars, detail, "start it, open its port, and run doctor on its host"),
+                _ => Check.Warn(
+                    Sidecars,
+                    $"no vote: {detail}",
+                    "run this version there, on the same port and without a login; or let Prometheus send the alerts"
+                ),
+            };
         }
     }
 

@@ -21,6 +21,9 @@ internal sealed class AlertDispatcher
 
     private double? _scrapedSinceSeconds;
 
+    /// <summary>Null in a central exporter.</summary>
+    public SidecarGate? Gate { get; set; }
+
     /// <param name="now">The monotonic time in seconds if the exporter is being scraped; otherwise null.</param>
     public void SetScraped(double? now) => _scrapedSinceSeconds = now is null ? null : _scrapedSinceSeconds ?? now;
 
@@ -46,13 +49,14 @@ internal sealed class AlertDispatcher
                 continue;
             }
             alert.WasSent |= sends;
-            yield return message with
+            message = message with
             {
                 Sending =
                     sends ? Sending.Always
                     : IsTakenOver(alert, at.MonotonicSeconds) ? Sending.Never
                     : Sending.UntilTakenOver,
             };
+            yield return Gate?.Restrict(message, alert, cluster.Rules, wall) ?? message;
         }
     }
 

@@ -22,6 +22,10 @@ internal sealed record AlertMessage(
 
     public Sending Sending { get; init; }
 
+    /// <summary>Whether the alert may stem from this host's own network. It then waits until Alertmanager has been
+    /// reachable for a while, in which the exporter looks again.</summary>
+    public bool NeedsSteadyLink { get; init; }
+
     /// <summary>Returns the resolved form of this alert. The end time is never before the start time, even if the clock
     /// was set back, because Alertmanager would reject the alert.</summary>
     public AlertMessage End(DateTimeOffset at) => this with { EndsAt = at < StartsAt ? StartsAt : at, Resolved = true };

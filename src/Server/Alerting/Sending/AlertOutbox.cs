@@ -63,9 +63,13 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     public bool? Send(ImmutableArray<ClusterRuleEvaluator> clusters, int sample, double now, DateTimeOffset wall)
     {
         _now = now;
+        _dispatcher.Gate = services.Registry.Sidecar is { } own
+            ? new(own.Publication.Analysis, _dispatcher.Gate)
+            : null;
         DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {
+            ReportToPeers([]);
             file?.Save(clusters, [], sends: false, now, wall);
             return null;
         }
@@ -92,8 +96,9 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             .ToDictionary(alert => alert.Key, StringComparer.Ordinal);
         foreach (var sender in _senders)
         {
-            sender.Send(new(alerts, now, wall));
+            sender.Send(CreateFiring(alerts, now, wall) with { ProbesLink = _dispatcher.Gate is not null });
         }
+        ReportToPeers(alerts.Values);
         var sent = _senders.SelectMany(sender =>
             sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert))
         );
@@ -105,12 +110,27 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         return sends;
     }
 
+    private FiringAlerts CreateFiring(Dictionary<string, AlertMessage> alerts, double now, DateTimeOffset wall) =>
+        _dispatcher.Gate is { } gate ? new(alerts, now, wall) { MayResolve = gate.MayResolve } : new(alerts, now, wall);
+
+    private void ReportToPeers(IEnumerable<AlertMessage> alerts)
+    {
+        var telemetry = services.Telemetry.Alerting;
+        telemetry.Sending =
+        [
+            .. alerts.Where(alert => alert.Sending is Sending.Always or Sending.WhileOpen).Select(alert => alert.Key),
+        ];
+        telemetry.DeliveryFailure = _senders.Any(sender => sender.Failure is null)
+            ? null
+            : _senders.FirstOrDefault()?.Failure;
+    }
+
     /// <summary>Resolves all alerts at Alertmanagers that were removed from the configuration.</summary>
     private void DrainRemovedSenders(double now, DateTimeOffset wall)
     {
         foreach (var removed in _draining.ToList())
         {
-            removed.Sender.Send(new(ImmutableDictionary<string, AlertMessage>.Empty, now, wall));
+            removed.Sender.Send(CreateFiring([], now, wall));
             if (removed.Sender.AllResolutionsDelivered || now > removed.Until)
             {
                 _draining.Remove(removed);

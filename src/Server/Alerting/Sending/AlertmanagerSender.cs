@@ -37,6 +37,9 @@ internal sealed class AlertmanagerSender(
 
     public string Name => config.Name;
 
+    /// <summary>Why the last request reached no address; null if it reached one.</summary>
+    public string? Failure { get; private set; }
+
     /// <summary>The alerts that were sent, or are being sent, to any address and are not yet resolved there.</summary>
     public ImmutableArray<AlertMessage> Delivered
     {
@@ -89,11 +92,15 @@ internal sealed class AlertmanagerSender(
             foreach (var recipient in _recipients.Values)
             {
                 recipient.Delivered.Update(firing);
+                recipient.IsProbeDue = firing.ProbesLink;
             }
             UpdateQueueLength();
             var isDue =
                 _recipients.Values.Any(IsDue)
-                || (!_recipients.Values.Any(recipient => recipient.IsListed) && CountInitialBacklog() > 0);
+                || (
+                    !_recipients.Values.Any(recipient => recipient.IsListed)
+                    && (firing.ProbesLink || CountInitialBacklog() > 0)
+                );
             if (isDue && _resolving.IsCompleted)
             {
                 _resolving = Run(ResolveAsync);
@@ -235,7 +242,8 @@ internal sealed class AlertmanagerSender(
     }
 
     /// <summary>Whether an address has alerts waiting to be sent. The caller must hold the lock.</summary>
-    private static bool IsDue(Recipient recipient) => recipient.IsListed && recipient.Delivered.GetDue().Any();
+    private static bool IsDue(Recipient recipient) =>
+        recipient.IsListed && (recipient.IsProbeDue || recipient.Delivered.GetDue().Any());
 
     /// <summary>Counts the alerts that a newly found address would receive. The caller must hold the lock.</summary>
     private int CountInitialBacklog() =>
@@ -258,12 +266,15 @@ internal sealed class AlertmanagerSender(
             using var client = connect is null
                 ? CreateClient(config, _tls, address, time)
                 : new AlertmanagerClient(config, connect(), time);
-            while (TakeDue(recipient, out var now) is { Count: > 0 } batch)
+            while (TakeDue(recipient, out var now) is { } batch)
             {
                 var delivery = await client.SendAsync(batch, ct);
                 lock (_gate)
                 {
                     recipient.IsAccepting = delivery.Accepted;
+                    recipient.Delivered.ReachedSince = delivery.IsRetriable
+                        ? null
+                        : recipient.Delivered.ReachedSince ?? _firing.Now;
                     // Treat a batch rejected as invalid as done, because retrying it would block all other alerts.
                     // After a timeout or an HTTP error the batch may have arrived, so track it and send it again.
                     if (!delivery.IsRetriable || delivery.Outcome is Outcome.Timeout or Outcome.HttpError)
@@ -289,15 +300,16 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Returns the next batch for an address, and marks the address idle if nothing is due.</summary>
-    private List<AlertMessage> TakeDue(Recipient recipient, out double now)
+    /// <summary>Returns the next batch for an address, or null after marking it idle if nothing is due.</summary>
+    private List<AlertMessage>? TakeDue(Recipient recipient, out double now)
     {
         lock (_gate)
         {
             now = _firing.Now;
             List<AlertMessage> due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
-            recipient.IsSending = due.Count > 0;
-            return due;
+            recipient.IsSending = due.Count > 0 || recipient.IsProbeDue;
+            recipient.IsProbeDue = false;
+            return recipient.IsSending ? due : null;
         }
     }
 
@@ -334,6 +346,11 @@ internal sealed class AlertmanagerSender(
             _outcome = delivery.Outcome;
             Log(delivery);
         }
+        Failure = delivery.IsRetriable ? $"{Name}: {LabelNames.ToLabel(delivery.Outcome)}" : null;
+        if (alerts == 0)
+        {
+            return;
+        }
         telemetry.CountSent(Name, LabelNames.ToLabel(delivery.Outcome), alerts);
         if (!delivery.Accepted && !delivery.IsRetriable)
         {
@@ -366,6 +383,8 @@ internal sealed class AlertmanagerSender(
         public bool IsListed { get; set; } = true;
 
         public bool IsSending { get; set; }
+
+        public bool IsProbeDue { get; set; }
 
         public bool IsAccepting { get; set; }
     }

@@ -10,9 +10,17 @@ internal sealed class DeliveredAlerts
     /// address.</summary>
     private const double ResolvedRetentionSeconds = 15 * 60;
 
+    /// <summary>Enough to poll the members and the other sidecars again, and to evaluate the rules.</summary>
+    private const double SteadySeconds = 30;
+
     private readonly Dictionary<string, Delivery> _delivered = new(StringComparer.Ordinal);
 
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
+
+    /// <summary>Since when every request has reached this address, in monotonic seconds.</summary>
+    public double? ReachedSince { get; set; }
+
+    private bool IsLinkSteady => _firing.Now - ReachedSince >= SteadySeconds;
 
     public bool IsEmpty => _delivered.Count == 0;
 
@@ -68,12 +76,13 @@ internal sealed class DeliveredAlerts
     /// sent.</summary>
     public IEnumerable<AlertMessage> GetDue() =>
         _firing
-            .Alerts.Values.Where(IsDue)
+            .Alerts.Values.Where(alert => IsDue(alert) && (!alert.NeedsSteadyLink || IsLinkSteady))
             .Concat(
                 _delivered
                     .Values.Where(delivered =>
                         delivered.EndedAt is not null && !_firing.Alerts.ContainsKey(delivered.Message.Key)
                     )
+                    .Where(delivered => _firing.MayResolve(delivered.Message.Key))
                     .Where(delivered => !delivered.Message.Resolved || IsResendDue(delivered))
                     .Select(delivered => delivered.Message.End(delivered.EndedAt!.Value.Wall))
             )
@@ -91,6 +100,7 @@ internal sealed class DeliveredAlerts
             }
             _delivered[alert.Key] = new(alert, isAccepted ? now : double.NegativeInfinity)
             {
+                AcceptedAt = isAccepted ? now : before?.AcceptedAt,
                 // The alert may have stopped firing while the request was in flight.
                 EndedAt =
                     alert.Resolved ? before?.EndedAt
@@ -104,10 +114,20 @@ internal sealed class DeliveredAlerts
         }
     }
 
-    private bool IsDue(AlertMessage alert) =>
-        _delivered.TryGetValue(alert.Key, out var delivered) && !delivered.Message.Resolved
-            ? alert.Sending != Sending.Never && IsResendDue(delivered)
-            : alert.Sending == Sending.Always;
+    private bool IsDue(AlertMessage alert)
+    {
+        if (!_delivered.TryGetValue(alert.Key, out var delivered) || delivered.Message.Resolved)
+        {
+            return alert.Sending == Sending.Always;
+        }
+        return IsResendDue(delivered)
+            && alert.Sending switch
+            {
+                Sending.Always or Sending.UntilTakenOver => true,
+                Sending.WhileOpen => _firing.Now - delivered.AcceptedAt <= 2 * ResendSeconds,
+                _ => false,
+            };
+    }
 
     private bool IsResendDue(Delivery delivered) =>
         delivered.IsResentEarly || _firing.Now - delivered.At >= ResendSeconds;
@@ -115,6 +135,9 @@ internal sealed class DeliveredAlerts
     /// <param name="At">When the message was last delivered, in monotonic seconds.</param>
     private sealed record Delivery(AlertMessage Message, double At)
     {
+        /// <summary>When Alertmanager last accepted the alert; null if this sender has not seen that.</summary>
+        public double? AcceptedAt { get; init; }
+
         /// <summary>When the alert stopped firing; null while it fires.</summary>
         public (double Now, DateTimeOffset Wall)? EndedAt { get; set; }
 

@@ -1,9 +1,16 @@
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Whether the exporter sends an alert itself or leaves it to Prometheus.</summary>
+/// <summary>When the exporter sends a firing alert.</summary>
 internal enum Sending
 {
     Always,
+
+    /// <summary>Another sidecar may have resolved the alert. It is resent only if it has been delivered without a
+    /// gap.</summary>
+    WhileOpen,
+
+    /// <summary>Neither sent nor resolved: the alert is left as it is in Alertmanager.</summary>
+    Withheld,
 
     /// <summary>Prometheus is about to take over. Until then, an already delivered alert is resent so it does not
     /// expire.</summary>

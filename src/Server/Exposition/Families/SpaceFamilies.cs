@@ -23,7 +23,7 @@ internal static class SpaceFamilies
             GetNodeTypes,
             (lines, analysis, node) =>
                 lines.Add(
-                    node.Type == "blobnode" ? DiskFacts.GetCapacity(analysis.Storage) : node.Space.Total,
+                    node.Type == "blobnode" ? DiskFacts.GetCapacity(analysis.ReportedStorage) : node.Space.Total,
                     node.Type
                 )
         ),
@@ -75,7 +75,7 @@ internal static class SpaceFamilies
                 lines.Add(idc.Available, type, idc.Idc, "available");
                 lines.Add(idc.Readonly, type, idc.Idc, "readonly");
                 lines.Add(idc.Expired, type, idc.Idc, "expired");
-                lines.Add(analysis.Storage.CountExpired(type, idc), type, idc.Idc, "silent");
+                lines.Add(analysis.ReportedStorage.CountExpired(type, idc), type, idc.Idc, "silent");
                 lines.Add(idc.Broken, type, idc.Idc, "broken");
                 lines.Add(idc.Repairing, type, idc.Idc, "repairing");
                 lines.Add(idc.Repaired, type, idc.Idc, "repaired");
@@ -156,7 +156,7 @@ internal static class SpaceFamilies
     // CubeFS master always sends shardnode statistics. Skip them if empty, or the cluster would appear to be full.
     private static IEnumerable<(string Type, SpaceReading Space)> GetNodeTypes(ClusterAnalysis analysis) =>
         DiskFacts
-            .NodeTypes(analysis.Storage.LeaderStat)
+            .NodeTypes(analysis.ReportedStorage.LeaderStat)
             .Where(node =>
                 node.Type == "blobnode"
                 || node.Space is { Nodes: > 0 } or { Disks: > 0 } or { Total: > 0 } or { Idcs.IsEmpty: false }

@@ -49,5 +49,6 @@ internal static class VolumeFamilies
         ),
     ];
 
-    private static VolumeReading? GetVolumes(ClusterAnalysis analysis) => analysis.Raft.Leader?.Reading?.Volumes;
+    private static VolumeReading? GetVolumes(ClusterAnalysis analysis) =>
+        analysis.ReportedStorage.Raft.Leader?.Reading?.Volumes;
 }

@@ -1,6 +1,8 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Web.Api;
@@ -16,12 +18,17 @@ internal sealed record ExporterDocument(
     bool HasStorage,
     string? StorageProblem,
     string? StoragePath = null,
-    bool ReloadFailed = false
+    bool ReloadFailed = false,
+    SidecarReport? Sidecar = null
 )
 {
     public const string Path = "/api/v1/exporter";
 
-    public static ExporterDocument Create(ServerOptions options, ExporterTelemetry telemetry) =>
+    public static ExporterDocument Create(
+        ServerOptions options,
+        ExporterTelemetry telemetry,
+        ClusterRegistry registry
+    ) =>
         new(
             BuildVersion.Current.Version,
             telemetry.RulesVersion,
@@ -33,6 +40,27 @@ internal sealed record ExporterDocument(
             options.StoragePath is not null,
             telemetry.FindProblems().FirstOrDefault(found => found.Problem == "storage").Reason,
             options.StoragePath is { } storage ? System.IO.Path.GetFullPath(storage) : null,
-            !telemetry.Config.LastReloadSuccessful
+            !telemetry.Config.LastReloadSuccessful,
+            CreateReport(registry, telemetry.Alerting)
         );
+
+    /// <summary>Returns null unless this exporter is a sidecar.</summary>
+    public static SidecarReport? CreateReport(ClusterRegistry registry, AlertingTelemetry alerting)
+    {
+        if (registry.Sidecar is not { Cluster.OwnMember: { } own, Publication.Analysis: var analysis })
+        {
+            return null;
+        }
+        var snapshot = analysis.Snapshot;
+        var member = snapshot.Members.First(polled => polled.Name == own.Name);
+        return new(
+            snapshot.Cluster,
+            own.Url.Port,
+            [.. analysis.Paging.Clear.Select(key => key.ToLabels())],
+            alerting.Sending,
+            [.. snapshot.Sidecars.Select(peer => new PeerSummary(peer.Member, peer.IsDown, peer.Problem))],
+            member.Up ? $"{member.NodeId}" : null,
+            alerting.DeliveryFailure
+        );
+    }
 }

@@ -39,7 +39,10 @@ internal sealed class IncidentRun : IDisposable
                                         Cluster,
                                         _clock,
                                         watching == ExporterPlacement.Sidecars ? (ulong)i + 1 : null
-                                    ),
+                                    )
+                                    {
+                                        FindSidecar = FindSidecar,
+                                    },
                                     _edits
                                 ),
                             _clock
@@ -171,6 +174,12 @@ internal sealed class IncidentRun : IDisposable
         At(from, () => _edits.Add(edit));
         At(to, () => _edits.Remove(edit));
     }
+
+    private (ClusterRegistry, AlertingTelemetry)? FindSidecar(int node) =>
+        Watchers.Find(watcher => watcher.Registry.Sidecar?.Cluster.OwnMember?.Name == $"10.0.0.{node}:9998")
+            is { } found
+            ? (found.Registry, new())
+            : null;
 
     private void RunTo(TimeSpan time)
     {

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerts;
 
-/// <summary>Simulates each incident once and caches the results. In a sweep, the classic rules also see a healthy cluster
-/// ten times as large, which must raise no alerts and must not affect those of the incident.</summary>
+/// <summary>Simulates each incident once and caches the results. In a sweep, the classic rules also see a healthy
+/// cluster ten times as large, which must raise no alerts and must not affect those of the incident.</summary>
 internal static class Matrix
 {
     public const string Other = "other";

@@ -213,7 +213,10 @@ internal sealed class SimulatedExporter
             file: null,
             _clock,
             log
-        );
+        )
+        {
+            OwnUrl = SidecarHandler.OwnUrl,
+        };
         _ = registry.ApplyAsync(peers.Expand(_current));
         return (registry, peers);
     }

@@ -1,0 +1,22 @@
+namespace Clustermgr.Sources.Sidecars;
+
+/// <summary>What a sidecar tells the other sidecars of its cluster, and doctor.</summary>
+/// <param name="MemberPort">With the sidecar's host, this identifies its member.</param>
+/// <param name="Clear">The pages on which the sidecar votes 0.</param>
+/// <param name="Sending">The labels of each alert that the sidecar keeps firing in Alertmanager, as one text.</param>
+/// <param name="NodeId">Null while the sidecar cannot read its member.</param>
+/// <param name="DeliveryFailure">Why no Alertmanager accepts its alerts; null if one does.</param>
+public sealed record SidecarReport(
+    string Cluster,
+    int MemberPort,
+    IReadOnlyList<PageLabels> Clear,
+    IReadOnlyList<string> Sending,
+    IReadOnlyList<PeerSummary> Peers,
+    string? NodeId = null,
+    string? DeliveryFailure = null
+);
+
+public sealed record PageLabels(string Page, string Subject, string Host, string DiskId);
+
+/// <param name="Problem">Completes "The sidecar of MEMBER"; null if that sidecar votes and delivers.</param>
+public sealed record PeerSummary(string Member, bool Down, string? Problem = null);
