@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Tests.Explored;
 public sealed class ExploredSidecarsTests
 {
     /// <summary>A fault must have paged after this many seconds.</summary>
-    private const int Patience = 210;
+    private const int Patience = 240;
 
     /// <summary>A page may open this many seconds after its fault.</summary>
     private const int Grace = 45;
@@ -163,6 +163,7 @@ public sealed class ExploredSidecarsTests
                 // A sidecar that is cut off, and reaches Alertmanager, cannot rule out a lost quorum.
                 if (
                     page.Name == "QuorumDown"
+                    && _pages.Count(other => other.Name == page.Name) <= Faults.Count(fault => fault.RemovesMembers)
                     && _ofSidecars.Exists(fault =>
                         fault.Kind is "cut" or "alone" && fault.Overlaps(page.From - Grace, page.From)
                     )

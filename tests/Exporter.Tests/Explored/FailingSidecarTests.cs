@@ -9,12 +9,14 @@ public sealed class FailingSidecarTests
     /// <param name="pages">Each page in its order, with "." if it has ended.</param>
     [Theory]
     // A false page must have expired when the quorum is really lost.
-    [InlineData(9, "40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2", "QuorumDown. QuorumDown")]
+    [InlineData(9, "40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2", "QuorumDown. MemberFault QuorumDown")]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
     [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "")]
     [InlineData(4, "40 sidecar 3 alone", "QuorumDown")]
-    [InlineData(4, "40 apart 3 1", "")]
+    [InlineData(4, "40 apart 3 1", "MemberFault")]
     [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
+    // The others must not keep resolving the page of a sidecar that they cannot ask.
+    [InlineData(9, "40 kill 2 3; 100 start 2 3; 260 sidecar 3 cut", "QuorumDown. QuorumDown")]
     // The sidecar returns when the others have forgotten the page.
     [InlineData(14, "40 io 5 hung; 170 sidecar 3 stop; 180 io 5 none; 720 sidecar 3 start", "DiskHung.")]
     [InlineData(14, "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start", "DiskBroken.")]

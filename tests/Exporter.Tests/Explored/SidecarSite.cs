@@ -40,6 +40,7 @@ internal sealed class SidecarSite : IDisposable
             ),
             _clock
         );
+        IncidentSteps.Do(_cluster, ["traffic", "10"]);
         _alertmanager = new(_clock);
         foreach (var node in Enumerable.Range(1, members))
         {

@@ -111,7 +111,9 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     }
 
     private FiringAlerts CreateFiring(Dictionary<string, AlertMessage> alerts, double now, DateTimeOffset wall) =>
-        _dispatcher.Gate is { } gate ? new(alerts, now, wall) { MayResolve = gate.MayResolve } : new(alerts, now, wall);
+        _dispatcher.Gate is { } gate
+            ? new(alerts, now, wall) { MayResolve = gate.MayResolve, RepeatsResolved = !gate.MissesPeer }
+            : new(alerts, now, wall);
 
     private void ReportToPeers(IEnumerable<AlertMessage> alerts)
     {

@@ -83,7 +83,9 @@ internal sealed class DeliveredAlerts
                         delivered.EndedAt is not null && !_firing.Alerts.ContainsKey(delivered.Message.Key)
                     )
                     .Where(delivered => _firing.MayResolve(delivered.Message.Key))
-                    .Where(delivered => !delivered.Message.Resolved || IsResendDue(delivered))
+                    .Where(delivered =>
+                        !delivered.Message.Resolved || (_firing.RepeatsResolved && IsResendDue(delivered))
+                    )
                     .Select(delivered => delivered.Message.End(delivered.EndedAt!.Value.Wall))
             )
             .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);

@@ -36,6 +36,9 @@ internal sealed class SidecarGate
         _lastAlone = _isAlone ? Snapshot.At : before?._lastAlone;
     }
 
+    /// <summary>A sidecar that does not answer may still reach Alertmanager.</summary>
+    public bool MissesPeer => Snapshot.Sidecars.Any(peer => !peer.Answers);
+
     private ClusterSnapshot Snapshot => _analysis.Snapshot;
 
     /// <summary>A sidecar that is alone does not know what the others send.</summary>

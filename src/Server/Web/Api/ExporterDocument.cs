@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Sidecars;
@@ -53,10 +54,12 @@ internal sealed record ExporterDocument(
         }
         var snapshot = analysis.Snapshot;
         var member = snapshot.Members.First(polled => polled.Name == own.Name);
+        // The report has no votes of 1, so a 0 for all subjects would also end those that are open here.
+        var clear = analysis.Paging.Clear.Except(analysis.Paging.Open.Select(page => new PageKey(page.Key.Kind)));
         return new(
             snapshot.Cluster,
             own.Url.Port,
-            [.. analysis.Paging.Clear.Select(key => key.ToLabels())],
+            [.. clear.Select(key => key.ToLabels())],
             alerting.Sending,
             [.. snapshot.Sidecars.Select(peer => new PeerSummary(peer.Member, peer.IsDown, peer.Problem))],
             member.Up ? $"{member.NodeId}" : null,
