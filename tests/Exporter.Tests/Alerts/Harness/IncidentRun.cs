@@ -178,7 +178,7 @@ internal sealed class IncidentRun : IDisposable
     private (ClusterRegistry, AlertingTelemetry)? FindSidecar(int node) =>
         Watchers.Find(watcher => watcher.Registry.Sidecar?.Cluster.OwnMember?.Name == $"10.0.0.{node}:9998")
             is { } found
-            ? (found.Registry, new())
+            ? (found.Registry, found.Alerting)
             : null;
 
     private void RunTo(TimeSpan time)

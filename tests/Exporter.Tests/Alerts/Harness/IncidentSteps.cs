@@ -239,6 +239,9 @@ internal static class IncidentSteps
             case ["resume"]:
                 exporter.Restart(hasStorage: true);
                 break;
+            case ["mute" or "unmute"]:
+                exporter.Alerting.DeliveryFailure = words is ["mute"] ? "alertmanager:9093: refused" : null;
+                break;
             case ["leave"]:
                 exporter.Stop();
                 run.Watchers.Remove(exporter);

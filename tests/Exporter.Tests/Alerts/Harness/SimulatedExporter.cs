@@ -46,6 +46,8 @@ internal sealed class SimulatedExporter
 
     public ClusterRegistry Registry => _running.Registry;
 
+    public AlertingTelemetry Alerting { get; } = new();
+
     public bool IsSidecar => _original.Clusters.Any(cluster => cluster.Sidecar);
 
     /// <summary>Whether the last configuration reload succeeded.</summary>

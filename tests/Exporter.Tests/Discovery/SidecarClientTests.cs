@@ -1,0 +1,30 @@
+using Clustermgr.Sources.Sidecars;
+using ClustermgrExporter.Discovery;
+
+namespace ClustermgrExporter.Tests.Discovery;
+
+public sealed class SidecarClientTests
+{
+    private const string Report = """
+        {"sidecar":{"cluster":"prod","memberPort":9998,"nodeId":"2","clear":[],"sending":[],"peers":[]}}
+        """;
+
+    [Theory]
+    [InlineData(200, "prod", "prod", SidecarState.Voting)]
+    [InlineData(200, "prod", "other", SidecarState.WithoutVote)]
+    [InlineData(200, "9998", "9999", SidecarState.WithoutVote)]
+    [InlineData(200, "2", "3", SidecarState.WithoutVote)]
+    [InlineData(200, "sidecar", "ofAnOlderVersion", SidecarState.WithoutVote)]
+    [InlineData(200, "[]", "[null]", SidecarState.WithoutVote)]
+    [InlineData(200, "[]", "null", SidecarState.WithoutVote)]
+    [InlineData(200, "{", "<", SidecarState.WithoutVote)]
+    [InlineData(401, "prod", "prod", SidecarState.WithoutVote)]
+    public async Task OnlyASidecarOfTheSameClusterHasAVote(int status, string old, string edited, SidecarState state)
+    {
+        using var peer = new StreamHandler(status, new MemoryStream(Encoding.UTF8.GetBytes(Report.Replace(old, edited))));
+
+        var record = await new SidecarClient(new FakeTimeProvider()).ReadAsync(SidecarHandler.OwnUrl, "prod", new(2, "cm-2", "http://127.0.0.1:9998"), peer, TestContext.Current.CancellationToken);
+
+        Assert.Equal(state, record?.State);
+    }
+}
