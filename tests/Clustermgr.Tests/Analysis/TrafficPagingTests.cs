@@ -74,11 +74,11 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
             var (now, before) = (Start.AddSeconds(at - TrafficTrace.Begin), verdict);
             access = access.Add(new(total, default, 0, 1) { HasSuccesses = true }, now, now);
             verdict = verdict.Advance(access.Window, traffic => traffic.Writes, snapshot with { At = now });
-            if (verdict.IsLasting && !before.IsLasting)
+            if (verdict.IsSustained && !before.IsSustained)
             {
                 periods.Add((at, trace.End));
             }
-            if (before.IsLasting && !verdict.IsLasting)
+            if (before.IsSustained && !verdict.IsSustained)
             {
                 periods[^1] = (periods[^1].Opened, at);
             }

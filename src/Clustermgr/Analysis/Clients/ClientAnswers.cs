@@ -186,7 +186,7 @@ internal static class ClientAnswers
         {
             var isSearching =
                 !isQuorumLost
-                && snapshot.VolumeStock is { Held.IsEmpty: true } stock
+                && snapshot.VolumeStock is { InProxies.IsEmpty: true } stock
                 && stock.IsUndecided(snapshot.CodeModes);
             return FromProxies(analysis)
                 ?? FromVolumeStock(snapshot)

@@ -31,13 +31,13 @@ public sealed record RequestVerdict
     public bool FailsNow { get; private init; }
 
     /// <summary>Whether more than a burst has failed, and the recovery has not been seen since.</summary>
-    public bool IsLasting { get; private init; }
+    public bool IsSustained { get; private init; }
 
     /// <summary>Whether requests succeeded within the last half minute, and none of them counts as failing.</summary>
     public bool IsFresh { get; private init; }
 
     /// <summary>Whether requests succeed, and enough were counted to rule out waves of failures.</summary>
-    public bool IsClean => !IsLasting && Recent.FailedShare < Settings.FailingShare && Readings.Length >= ShortWindow;
+    public bool IsClean => !IsSustained && Recent.FailedShare < Settings.FailingShare && Readings.Length >= ShortWindow;
 
     private PagingSettings Settings { get; init; } = PagingSettings.Default;
 
@@ -79,7 +79,7 @@ public sealed record RequestVerdict
         var recent = window.GetRecent(kind, now);
         var newest = recent.All > 0 ? next.Readings.LastOrDefault() : default;
         var fails =
-            (next.IsLasting && newest.Count.FailedShare >= share)
+            (next.IsSustained && newest.Count.FailedShare >= share)
             || (recent.Fails(share) && SumLast(TrafficWindow.Minute).FailedShare >= share);
         var areAll = fails && next.SumAfter(newest.At - (3.5 * TrafficWindow.Interval)).Fails(NearlyAll);
         return next with
@@ -107,11 +107,11 @@ public sealed record RequestVerdict
         };
         if (next.FailsNow)
         {
-            return next with { IsLasting = IsLasting || next.ExceedsBurst(after: default) };
+            return next with { IsSustained = IsSustained || next.ExceedsBurst(after: default) };
         }
         // After a recovery, the old failures must not turn the next stray error into a page.
-        var hasRecovered = IsLasting && next.SumAfter(at - CleanAfter).FailedShare < Settings.FailingShare;
-        return hasRecovered ? next with { IsLasting = false, Readings = [next.Readings[^1]] } : next;
+        var hasRecovered = IsSustained && next.SumAfter(at - CleanAfter).FailedShare < Settings.FailingShare;
+        return hasRecovered ? next with { IsSustained = false, Readings = [next.Readings[^1]] } : next;
     }
 
     /// <summary>Sums the readings after a time, and older ones until there are enough requests to judge.</summary>

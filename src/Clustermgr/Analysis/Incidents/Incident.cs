@@ -54,7 +54,7 @@ public sealed record Incident(
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
 
     /// <summary>Whether the title and impact were carried over from an earlier round of polls.</summary>
-    internal bool IsHeld { get; init; }
+    internal bool IsCarriedOver { get; init; }
 
     /// <summary>A second, simultaneous fault, whose steps are included in the remediation; null if none.</summary>
     internal Message? Also { get; init; }

@@ -30,7 +30,7 @@ internal static class LeadingIncident
         var remaining = analysis.Holding.Where(past.Explains).ToList();
         if (found.FirstOrDefault(incident => remaining.Exists(incident.Explains.Invoke)) is { } successor)
         {
-            var held = past with { Remediation = successor.Remediation, Explains = successor.Explains, IsHeld = true };
+            var held = past with { Remediation = successor.Remediation, Explains = successor.Explains, IsCarriedOver = true };
             return age < FallsAfter && !BlamesAnotherMember(past, successor)
                 ? [held with { Never = successor.Never, Risk = successor.Risk }, .. found.Remove(successor)]
                 : found;
@@ -44,7 +44,7 @@ internal static class LeadingIncident
         {
             Remediation = [RemediationStep.Wait(Messages.WaitForClients)],
             Never = null,
-            IsHeld = true,
+            IsCarriedOver = true,
         };
         return
             (clientsFail && age < StorageCauses.ClientsRecoverWithin) || (impactFalls && mayRelapse && age < FallsAfter)
@@ -91,7 +91,7 @@ internal static class LeadingIncident
         {
             return null;
         }
-        if (first.IsHeld)
+        if (first.IsCarriedOver)
         {
             return analysis.Memory.Leading;
         }

@@ -55,7 +55,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
     }
 
     private PageCandidate? FindInRequests(RequestVerdict verdict, ConditionKind needs) =>
-        verdict.FailsNow && (verdict.IsLasting || (verdict.Fails && analysis.Memory.PagesAtOnce))
+        verdict.FailsNow && (verdict.IsSustained || (verdict.Fails && analysis.Memory.PagesAtOnce))
             ? Create(PageTrigger.RequestsFail, PageKey.Measured, needs) with
             {
                 MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),

@@ -71,7 +71,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
         {
             return requests.GetVerdicts(access).Writes
                 is { Recent.All: > 0 }
-                    and ({ IsLasting: true } or { Answer: not ClientCan.Yes });
+                    and ({ IsSustained: true } or { Answer: not ClientCan.Yes });
         }
         var verdict =
             page.Needs(ConditionKind.WriteRequestsFail) ? requests.Writes
@@ -79,14 +79,14 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
             : RequestVerdict.None;
         if (page.Key.IsAboutImpact)
         {
-            return verdict is { IsLasting: true, Recent.All: > 0 };
+            return verdict is { IsSustained: true, Recent.All: > 0 };
         }
         // A process is back only when clustermgr counts the hosts again, which can take five minutes.
         var isReturning =
             analysis.Clients.Writes is { Obstacle: WriteObstacle.Returning } writes
             && (analysis.Clients.IsFailureInferred || !writes.Failing.IsEmpty);
         return (isReturning && page.Scope is not null && !analysis.Memory.Paging.IsImpactOpen)
-            || (verdict.IsLasting && incidents.Any(incident => incident.Cause == page.Cause));
+            || (verdict.IsSustained && incidents.Any(incident => incident.Cause == page.Cause));
     }
 
     /// <summary>Only a page about requests needs a successful one to end.</summary>

@@ -61,7 +61,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         }
         foreach (var access in analysis.Clients.StrandedAccess)
         {
-            if (requests.GetVerdicts(access).Writes is { IsLasting: true, FailsNow: true } writes)
+            if (requests.GetVerdicts(access).Writes is { IsSustained: true, FailsNow: true } writes)
             {
                 var key = PageKey.ForRequestsThrough(access.Name);
                 yield return Create(key, access.Name, PageTrigger.RequestsFail, ConditionKind.WriteRequestsFail) with

@@ -139,7 +139,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         var isShared = fault.Trigger == PageTrigger.ClientsCannotWrite && !hasPaged;
         var age = before
             .Timers.Where(timer => timer.Trigger == fault.Trigger && (isShared || timer.Key == fault.Key))
-            .Max(timer => (TimeSpan?)timer.Held);
+            .Max(timer => (TimeSpan?)timer.Age);
         var isCounting = age < GetDelay(fault, isPostponed: true) && !before.IsOpen(fault.Key);
         return (isCounting ? age + Elapsed : age) ?? default;
     }

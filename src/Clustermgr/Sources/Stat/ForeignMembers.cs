@@ -187,7 +187,7 @@ public static class ForeignMembers
         // The leader must also have been responding all along: a paused leader repeats its old claim on resuming.
         if (
             leader.RequestedAt - (member.TermSince ?? member.Since) > ClaimDuration
-            && IsLasting(leader, leader.RequestedAt - leader.Since)
+            && HasClaimedLongEnough(leader, leader.RequestedAt - leader.Since)
         )
         {
             return true;
@@ -210,8 +210,8 @@ public static class ForeignMembers
     /// because they can do so forever.</summary>
     private static bool StaysInOlderTerm(MemberRecord leader, MemberRecord member) =>
         member.Reading!.Raft is { Leader: not 0 } raft
-        && IsLasting(leader, member.RequestedAt - (leader.TermSince ?? leader.Since))
-        && IsLasting(member, member.RequestedAt - member.Since)
+        && HasClaimedLongEnough(leader, member.RequestedAt - (leader.TermSince ?? leader.Since))
+        && HasClaimedLongEnough(member, member.RequestedAt - member.Since)
         && MayHaveVoter(leader.Reading!.Raft, raft.NodeId);
 
     /// <summary>False only if the leader does not list the node as a voter. Followers have no peer list to
@@ -219,6 +219,6 @@ public static class ForeignMembers
     private static bool MayHaveVoter(RaftReading leader, ulong node) =>
         leader.State != RaftState.Leader || leader.Peers.Any(peer => peer.Id == node && peer.Learner is not true);
 
-    private static bool IsLasting(MemberRecord member, TimeSpan? claim) =>
+    private static bool HasClaimedLongEnough(MemberRecord member, TimeSpan? claim) =>
         member.Outcome == Outcome.OtherCluster || (member.Up && claim > ClaimDuration);
 }

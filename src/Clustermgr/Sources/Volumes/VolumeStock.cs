@@ -6,14 +6,14 @@ namespace Clustermgr.Sources.Volumes;
 /// <summary>Which code modes still have volumes for clients to write to. This needs the volume list, because the count
 /// in /stat includes disabled code modes.</summary>
 /// <param name="Allocatable">Code modes with a volume that a proxy can allocate.</param>
-/// <param name="Held">Code modes with a volume that a proxy holds and that has space, even if its disks are
+/// <param name="InProxies">Code modes with a volume that a proxy holds and that has space, even if its disks are
 /// down.</param>
 /// <param name="Used">Code modes that store data. Proxies may never request volumes of the other modes.</param>
 /// <param name="IsWhole">Whether all volumes were read.</param>
 public sealed record VolumeStock(
     DateTimeOffset At,
     ImmutableHashSet<int> Allocatable,
-    ImmutableHashSet<int> Held,
+    ImmutableHashSet<int> InProxies,
     ImmutableHashSet<int> Used,
     bool IsWhole
 )
@@ -54,7 +54,7 @@ public sealed record VolumeStock(
                     && mode.Units - volume.Missing >= mode.PutQuorum
                 )
             ),
-            Held = Held.Union(FindModes(volume => volume is { Status: Active, Free: > 0 })),
+            InProxies = InProxies.Union(FindModes(volume => volume is { Status: Active, Free: > 0 })),
             Used = Used.Union(FindModes(volume => volume.Used > 0)),
         };
 
@@ -74,7 +74,7 @@ public sealed record VolumeStock(
     public ImmutableArray<CodeMode> FindExhausted(CodeModePolicies policies)
     {
         var left = policies.Known.RemoveAll(mode =>
-            !IsWhole || Allocatable.Contains(mode.Number) || Held.Contains(mode.Number)
+            !IsWhole || Allocatable.Contains(mode.Number) || InProxies.Contains(mode.Number)
         );
         return left.Length == policies.Known.Length ? left : left.RemoveAll(mode => !Used.Contains(mode.Number));
     }

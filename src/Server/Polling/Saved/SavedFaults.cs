@@ -46,7 +46,7 @@ internal sealed record SavedFaults(
     public bool IsPlausible =>
         Hangs
             .Values.Concat(Pages.Select(page => page.HoldDown))
-            .Concat(Timers.SelectMany(timer => new[] { timer.Held, timer.Away }))
+            .Concat(Timers.SelectMany(timer => new[] { timer.Age, timer.Away }))
             .All(duration => duration >= TimeSpan.Zero && duration < MaxDuration)
         && Pages.Select(page => page.Key).Concat(Timers.Select(timer => timer.Key)).All(key => Enum.IsDefined(key.Kind))
         && Pages.DistinctBy(page => page.Key).Count() == Pages.Length
