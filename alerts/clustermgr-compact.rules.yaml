@@ -294,11 +294,19 @@ groups:
         unless on (cluster, exported_cluster) last_over_time(clustermgr_up[2m])
 
   # Dead hosts and faulty members make clustermgr report no space, and have their own pages.
+  # While the alert fires, the space is divided by 1.2, so that it resolves only clearly above its thresholds.
   - alert: ClustermgrWritableSpaceCritical
     expr: |
       label_replace(label_replace(max by (cubefs_cluster, exported_cluster, node_type) (
-        (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) < 0.05 # threshold: share
-        or last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) < 2 # threshold: days
+        last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) and (
+        (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) / 1.2
+            and on (cubefs_cluster, exported_cluster, node_type)
+              ALERTS{alertname="ClustermgrWritableSpaceCritical",alertstate="firing"}
+          or last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h])) < 0.05 # threshold: share
+        or (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) / 1.2
+            and on (cubefs_cluster, exported_cluster, node_type)
+              ALERTS{alertname="ClustermgrWritableSpaceCritical",alertstate="firing"}
+          or last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h])) < 2 # threshold: days
           * 86400 / 3600 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[3h])
           and last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[1h] offset 3h))
       unless (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) == 0

@@ -507,7 +507,9 @@ groups:
   # Uses the lowest hourly fill rate of three hours, to ignore one jump. Ignores space that dead hosts take away.
   - alert: ClustermgrWritableSpaceCritical
     expr: |
-      label_replace((cluster_node_type:clustermgr_space_writable:ratio < 0.05 # threshold: share
+      label_replace((cluster_node_type:clustermgr_space_writable:ratio
+        and (cluster_node_type:clustermgr_space_writable:ratio / 1.2 and on (cluster, exported_cluster, node_type) ALERTS{alertname="ClustermgrWritableSpaceCritical",alertstate="firing"}
+        or cluster_node_type:clustermgr_space_writable:ratio) < 0.05 # threshold: share
         or cluster_node_type:clustermgr_space_writable:ratio
         and cluster_node_type:clustermgr_space_writable_bytes:max
         < 2 # threshold: days

@@ -40,6 +40,11 @@ public sealed record ClusterMemory
     /// <summary>Whether such a check opens pages without their delays, because its rules show only pages.</summary>
     public bool PagesAtOnce { get; init; }
 
+    internal bool HasOutagePaged => Paging.IsOutageOpen;
+
+    /// <summary>A page without a disk id stands for several disks.</summary>
+    internal bool IsPagedAsHung(ulong disk) => Paging.Open.Any(page => page.Key.Kind == PageKind.DiskHung && (page.Key.Disk == $"{disk}" || page.Key.Disk.Length == 0));
+
     internal bool HaveRequestsKeptFailing =>
         IsOneOffCheck
         || Paging.Timers.Any(timer =>

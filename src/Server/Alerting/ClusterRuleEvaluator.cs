@@ -48,9 +48,6 @@ internal sealed class ClusterRuleEvaluator(
 
     public new AlertRules Rules => (AlertRules)base.Rules;
 
-    /// <summary>The alerts of the latest result, including those that a more severe one replaces.</summary>
-    public ImmutableArray<Alert> Shown { get; private set; } = [];
-
     public AlertTemplateGlobals Site { get; set; } = SiteGlobals.Create(null, null);
 
     /// <summary>Whether a built-in alert cannot be evaluated, so an incident may go unnoticed.</summary>
@@ -177,16 +174,20 @@ internal sealed class ClusterRuleEvaluator(
         return result;
     }
 
-    public AlertList GetResult(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
-        new(
-            // A custom rules file may define a ticket and a page with the same name; keep the more severe alert.
-            [.. (Shown = [.. GetAlerts(alerts, at, wall)]).DistinctBy(alert => (alert.Name, alert.Key))],
+    public AlertList GetResult(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall)
+    {
+        // A custom rules file may define a ticket and a page with the same name; keep the more severe alert.
+        var namesakes = GetAlerts(alerts, at, wall).ToLookup(alert => (alert.Name, alert.Key));
+        return new(
+            [.. namesakes.Select(same => same.First())],
             Failures.Select(failure => $"{failure.Key}: {failure.Value}").FirstOrDefault(Rules.Failure)
         )
         {
+            Outranked = [.. namesakes.SelectMany(same => same.Skip(1))],
             Profile = Rules.Profile,
             PagesWithoutFor = Rules.PagesWithoutFor,
         };
+    }
 
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         alerts

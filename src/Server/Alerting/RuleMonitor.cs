@@ -261,7 +261,7 @@ internal sealed class RuleMonitor : BackgroundService
                 && (snapshot.LastHostChunks is not null || snapshot.At - snapshot.BeganAt >= HostChunks.ScanInterval);
             var result = cluster.Evaluate(analysis, sample, wall, isComplete);
             publication.Publish(result, isPreview: false);
-            alerts.AddRange(cluster.Shown.Concat(result.ListPendingPages(analysis)));
+            alerts.AddRange(result.Link(analysis).Concat(result.Outranked));
             if ((sample + watched.Count) % PruneInterval == 0)
             {
                 cluster.Prune();

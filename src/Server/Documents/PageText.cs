@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 
 namespace ClustermgrExporter.Documents;
@@ -25,9 +26,22 @@ internal sealed record PageText(string Title, string Advice)
                 "This page is held: neither the fault nor its end can be seen. The status page shows what is known now."
             );
         }
-        if (snapshot.Disks.ByHost[page.Key.Host].Any(disk => disk.IsUnderWay && $"{disk.Disk.Id}" == page.Key.Disk))
+        var disks = snapshot
+            .Disks.ByHost[page.Key.Host]
+            .Where(disk =>
+                page.Key.Disk.Length > 0 ? $"{disk.Disk.Id}" == page.Key.Disk : page.Key.Kind == PageKind.DiskBroken
+            )
+            .ToList();
+        if (disks.Exists(disk => disk.IsUnderWay))
         {
             return new(Incident.Shorten(title), "The disk is being repaired. Do not pull it before it is empty.");
+        }
+        if (disks.Exists(disk => disk.IsRepaired))
+        {
+            return new(
+                Incident.Shorten(title),
+                "The data is repaired. Replace the disk when disk show says that it may be pulled."
+            );
         }
         var steps = page.Remediation.IsEmpty ? "Follow the runbook." : string.Join(' ', page.Remediation);
         return new(

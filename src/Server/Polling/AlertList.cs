@@ -20,6 +20,12 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
     /// <summary>An alert without a subject for each page whose delay runs in the analysis, not in its rule.</summary>
     public ImmutableArray<Alert> PagesWithoutFor { get; init; } = [];
 
+    /// <summary>Alerts with the name and subject of a more severe one. Only the API lists them.</summary>
+    public ImmutableArray<Alert> Outranked { get; init; } = [];
+
+    /// <summary>Whether a page of the analysis wakes somebody. False if the site has dropped or demoted it.</summary>
+    public bool Delivers(Page page) => Profile != RuleProfile.Compact || FindRule(page) is not null;
+
     /// <summary>Returns the list that all views show: these alerts, and the pages that wait for their delay.</summary>
     public ImmutableArray<Alert> Link(ClusterAnalysis analysis) =>
         [
@@ -30,33 +36,40 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
         ];
 
     /// <summary>A page that has just opened is also pending, until the rules have run again.</summary>
-    public IEnumerable<Alert> ListPendingPages(ClusterAnalysis analysis)
+    private IEnumerable<Alert> ListPendingPages(ClusterAnalysis analysis)
     {
         if (PagesWithoutFor.IsEmpty || IsOneOffCheck)
         {
-            return [];
+            yield break;
         }
         var (snapshot, paging) = (analysis.Snapshot, analysis.Paging);
+        var opened = paging.Open.Where(page => page.HasVote).Select(page => new PendingPage(page, Left: default));
         var isCausePending = paging.Pending.Any(one => one.Page is { Key.IsAboutImpact: false, Scope: not null });
-        return from pending in paging
-                .Open.Where(page => page.HasVote)
-                .Select(page => new PendingPage(page, default))
-                .Concat(paging.Pending)
-            let key = pending.Page.Key
-            where !(key.IsAboutImpact && isCausePending) && !Alerts.Any(alert => alert.PageKey == key)
-            where !snapshot.ClearedByPeers.Contains(key.ToLabels())
-            join rule in PagesWithoutFor on $"{key.Kind}" equals rule.Name
-            select rule with
+        foreach (var (page, left) in opened.Concat(paging.Pending))
+        {
+            var isListed = Alerts.Any(alert => alert.PageKey == page.Key);
+            var willBePostponed = page.Key.IsAboutImpact && isCausePending;
+            var isOverruled = snapshot.ClearedByPeers.Contains(page.Key.ToLabels());
+            if (isListed || willBePostponed || isOverruled || FindRule(page) is not { } rule)
             {
-                Subject = key.Subject,
-                Key = $"{key}",
-                Sentence = $"{pending.Page.Title}.",
-                Summary = pending.Page.Title,
-                Labels = rule.Labels.SetItems(GetLabels(snapshot.Cluster, key).Where(label => label.Value.Length > 0)),
-                Since = snapshot.ToWallClock(pending.Page.Since),
-                FiresAt = snapshot.WallClockAt + pending.Left,
+                continue;
+            }
+            yield return rule with
+            {
+                Subject = page.Key.Subject,
+                Key = $"{page.Key}",
+                Sentence = $"{page.Title}.",
+                Summary = page.Title,
+                Labels = rule.Labels.SetItems(
+                    GetLabels(snapshot.Cluster, page.Key).Where(label => label.Value.Length > 0)
+                ),
+                Since = snapshot.ToWallClock(page.Since),
+                FiresAt = snapshot.WallClockAt + left,
             };
+        }
     }
+
+    private Alert? FindRule(Page page) => PagesWithoutFor.FirstOrDefault(rule => rule.Name == $"{page.Key.Kind}");
 
     private static Dictionary<string, string> GetLabels(string cluster, PageKey key) =>
         new()

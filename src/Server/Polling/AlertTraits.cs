@@ -18,10 +18,6 @@ internal sealed record AlertTraits
         ["ExporterCertificateExpires"] = new() { IsAboutExporter = true },
         ["RulesOutdated"] = new() { IsAboutExporter = true },
         ["ExporterOutdated"] = new() { IsAboutExporter = true },
-        ["WritableSpaceCritical"] = new() { PagesWithoutPager = true },
-        ["CommitWentBack"] = new() { PagesWithoutPager = true },
-        ["BlobsLost"] = new() { PagesWithoutPager = true },
-        ["TestPage"] = new() { PagesWithoutPager = true },
         ["RepairOffWithBrokenDisks"] = new() { CommandFixes = true },
         ["TaskSwitchOff"] = new() { CommandFixes = true },
         ["TaskSwitchUnexpected"] = new() { CommandFixes = true },
@@ -39,9 +35,6 @@ internal sealed record AlertTraits
 
     /// <summary>Whether the alert is evaluated once, on the exporter's own series.</summary>
     public bool IsAboutExporter { get; private init; }
-
-    /// <summary>Whether the alert pages in both profiles, although the analysis opens no page for it.</summary>
-    public bool PagesWithoutPager { get; private init; }
 
     /// <summary>Whether the suggested command fixes the problem instead of only showing details.</summary>
     public bool CommandFixes { get; private init; }

@@ -83,9 +83,15 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
                 ObserveClients();
                 Record(AlertChanges.Between(_evaluated, alerts));
                 _evaluated = alerts;
-                Record(AlertChanges.Between(_paged, _paged = _status.Analysis.Paging));
+                var paging = _status.Analysis.Paging;
+                Record(
+                    AlertChanges.Between(
+                        _paged,
+                        _paged = paging with { Open = [.. paging.Open.Where(alerts.Delivers)] }
+                    )
+                );
                 _status = _status with { Tickets = Ticket.From(alerts, _status.Tickets, Snapshot.At) };
-                History.Incidents.Record(_status.Analysis, alerts.Alerts, History);
+                History.Incidents.Record(_status.Analysis, alerts, History);
             }
             _status = _status with { Evaluated = alerts };
         }

@@ -3,7 +3,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 
@@ -51,7 +50,8 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     /// <summary>Whether somebody is being woken for a fault that is not over, or clients are at risk.</summary>
     public bool IsCritical =>
-        !IsOver && (Incidents is [{ IsUrgent: true }, ..] || (IsPaging && Incidents is not [{ IsOver: true }]));
+        !IsOver
+        && (Incidents is [{ IsUrgent: true }, ..] || (Counts.FiringPages > 0 && Incidents is not [{ IsOver: true }]));
 
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
     public bool IsOver =>
@@ -68,11 +68,8 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     public int Urgency => Counts.GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact, IsOver);
 
-    /// <summary>Without a profile, the rules of Prometheus are unknown, so the pages of the analysis decide.</summary>
-    private bool IsPaging =>
-        Evaluated?.Profile == RuleProfile.Unnamed
-            ? !Analysis.Paging.Open.IsEmpty || Alerts.Any(alert => alert.IsFiring && alert.Traits.PagesWithoutPager)
-            : Counts.FiringPages > 0;
+    public IEnumerable<Alert> GetPages(Incident incident) =>
+        Alerts.Where(alert => alert.IsPage && alert.Incident == incident);
 
     private bool IsEvaluated => Snapshot.PolledOnce && Evaluated is not null;
 
@@ -101,13 +98,16 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     /// <summary>Returns an alert's text without the incident's title and remediation, which are shown
     /// separately.</summary>
-    public string GetDetail(Alert alert) =>
-        alert.Condition is { } own
-        && Analysis.FindOwnIncident(own) is { } incident
-        && alert.IncidentTitle == incident.Title
-            ? Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? ""
-        : alert.Page is { } page && page.Title == alert.Incident?.Title
-            ? $"{(page.Key.Subject.Length > 0 ? page.Key.Subject : page.Title)}."
-        : alert.Page is { } other && alert.Incident is not null ? $"{other.Title}."
-        : alert.Sentence;
+    public string GetDetail(Alert alert)
+    {
+        if (
+            alert.Condition is { } own
+            && Analysis.FindOwnIncident(own) is { } incident
+            && alert.IncidentTitle == incident.Title
+        )
+        {
+            return Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? "";
+        }
+        return alert is { Page: { } page, Incident: not null } ? $"{page.Title}." : alert.Sentence;
+    }
 }

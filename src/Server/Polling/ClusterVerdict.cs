@@ -62,19 +62,45 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
     private static Message Pending(int alerts) => UiMessages.AlertsPending(Counted(alerts, "alert"));
 
     /// <summary>Returns why the cluster's status cannot be determined, or null if it can.</summary>
-    private static Message? FindUnknownReason(ClusterStatus status, bool sidecar, bool isNothingFound) =>
-        status.Analysis.Snapshot.AreAllMembersDown
-            ? (sidecar ? UiMessages.MemberDoesNotAnswer : Messages.NoMemberAnswers)
-        : !status.Snapshot.PolledOnce ? UiMessages.NotPolledInTime
-        : status.Evaluated is not { } rules ? UiMessages.RulesNotEvaluated
-        : rules.Failure.Length > 0 ? UiMessages.RuleFailed(rules.Failure)
-        : !isNothingFound ? null
-        : status.Analysis is { Incidents.IsEmpty: true, Paging.Open: var pages }
-        && pages.FirstOrDefault(page => page.State == PageState.Held) is { } held
-            ? UiMessages.PageIsHeld($"{held.Key.Kind}")
-        : sidecar && status.Snapshot.LinearizableReadUp is false ? UiMessages.NoQuorumUnpolled
-        : !sidecar && status.Analysis is { Raft.Leader.Up: true, Raft.QuorumMargin: null, Raft.Peers.IsEmpty: false }
-            ? UiMessages.VoterUnpolled
-        : ForeignMembers.DescribeDoubt(status.Snapshot) is { } foreign ? Message.Verbatim(foreign)
-        : null;
+    private static Message? FindUnknownReason(ClusterStatus status, bool sidecar, bool isNothingFound)
+    {
+        if (status.Snapshot.AreAllMembersDown)
+        {
+            return sidecar ? UiMessages.MemberDoesNotAnswer : Messages.NoMemberAnswers;
+        }
+        if (!status.Snapshot.PolledOnce)
+        {
+            return UiMessages.NotPolledInTime;
+        }
+        if (status.Evaluated is not { } rules)
+        {
+            return UiMessages.RulesNotEvaluated;
+        }
+        if (rules.Failure.Length > 0)
+        {
+            return UiMessages.RuleFailed(rules.Failure);
+        }
+        return isNothingFound ? FindBlindSpot(status, rules, sidecar) : null;
+    }
+
+    /// <summary>Returns why a cluster without alerts still gets no all-clear.</summary>
+    private static Message? FindBlindSpot(ClusterStatus status, AlertList rules, bool sidecar)
+    {
+        var held = status.Analysis.Paging.Open.FirstOrDefault(page =>
+            page.State == PageState.Held && rules.Delivers(page)
+        );
+        if (held is not null && status.Incidents.IsEmpty)
+        {
+            return UiMessages.PageIsHeld($"{held.Key.Kind}");
+        }
+        if (sidecar && status.Snapshot.LinearizableReadUp is false)
+        {
+            return UiMessages.NoQuorumUnpolled;
+        }
+        if (!sidecar && status.Analysis.Raft is { Leader.Up: true, QuorumMargin: null, Peers.IsEmpty: false })
+        {
+            return UiMessages.VoterUnpolled;
+        }
+        return ForeignMembers.DescribeDoubt(status.Snapshot) is { } foreign ? Message.Verbatim(foreign) : null;
+    }
 }

@@ -99,25 +99,36 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
 
     /// <summary>The reads of a one-off check, in stages. The reads of a stage run concurrently, and depend on earlier
     /// stages.</summary>
-    public Func<CancellationToken, Task>[][] GetOneOffReads() =>
+    public (string Name, Func<CancellationToken, Task<bool>> ReadAsync)[][] GetOneOffReads()
+    {
+        return
         [
             [
-                cluster.Switches.CollectAsync,
-                async ct =>
-                {
-                    await cluster.Disks.CollectAsync(ct);
-                    await cluster.NormalDisks.CollectAsync(isUrgent: true, ct);
-                },
-                cluster.Services.CollectAsync,
+                ("switches", cluster.Switches.CollectAsync),
+                (
+                    "disks",
+                    async ct =>
+                        await cluster.Disks.CollectAsync(ct)
+                        & await cluster.NormalDisks.CollectAsync(isUrgent: true, ct)
+                ),
+                ("services", cluster.Services.CollectAsync),
             ],
             [
-                ct => cluster.Schedulers?.CollectAsync(ct) ?? Task.CompletedTask,
-                ct => cluster.Access?.MeasureAsync(ct) ?? Task.CompletedTask,
-                ct => cluster.Probes?.SweepAsync(ct) ?? Task.CompletedTask,
-                cluster.Volumes.CollectStockAsync,
+                ("the scheduler", ct => ProbeAsync(cluster.Schedulers?.CollectAsync(ct))),
+                ("access services", ct => ProbeAsync(cluster.Access?.MeasureAsync(ct))),
+                ("hosts", ct => ProbeAsync(cluster.Probes?.SweepAsync(ct))),
+                ("volumes", cluster.Volumes.CollectStockAsync),
             ],
-            [cluster.LostUnits.CollectAsync],
+            [("lost units", cluster.LostUnits.CollectAsync)],
         ];
+
+        // A process that does not answer is a finding, not a failed read.
+        static async Task<bool> ProbeAsync(Task? probes)
+        {
+            await (probes ?? Task.CompletedTask);
+            return true;
+        }
+    }
 
     private EarlyRead When(Func<bool> isDue) =>
         (hasSucceeded, early) => hasSucceeded ? !IsQuorumInDoubt && isDue() : ShouldCatchUp(hasSucceeded, early);

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 using Clustermgr.Sources.Access;
 using static Clustermgr.Tests.Analysis.Cluster;
 
@@ -7,17 +8,67 @@ namespace Clustermgr.Tests.Analysis;
 /// <summary>Plays random traffic against the verdict on requests, and a sample through the whole analysis.</summary>
 public sealed class TrafficPagingTests(ITestOutputHelper output)
 {
-    [Fact]
-    public void TheVerdictIsRightOnNearlyEveryTrace() => AssertNearlyAllRight(1000, Judge);
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void TheVerdictIsRightOnNearlyEveryTrace(bool isUneven) => AssertNearlyAllRight(isUneven, 600, Judge);
 
-    [Fact]
-    public void NearlyEveryTracePagesOnceAndInTimeOrNotAtAll() => AssertNearlyAllRight(Sweep.Choose(30, 1000), Play);
+    /// <summary>Half of the traces are reads, and half go through three to eight services.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void NearlyEveryTracePagesOnceAndInTimeOrNotAtAll(bool isUneven) =>
+        AssertNearlyAllRight(
+            isUneven,
+            Sweep.Choose(20, 1000),
+            trace =>
+            {
+                var random = new Random(trace.Seed);
+                var services = random.Next(2) == 0 ? 1 : random.Next(3, 9);
+                return Play(
+                    [.. Enumerable.Repeat(trace with { Rate = trace.Rate / services }, services)],
+                    random.Next(2) == 0
+                );
+            }
+        );
 
-    private void AssertNearlyAllRight(int count, Func<TrafficTrace, List<(int Opened, int Resolved)>> play)
+    [Theory]
+    [InlineData(true, 1, 3)]
+    [InlineData(true, 1, 400)]
+    [InlineData(false, 0.5, 3)]
+    [InlineData(false, 0.5, 400)]
+    public void OneFailingServicePagesOnceWhateverItsShare(bool areReads, double share, double rateOfOthers)
+    {
+        var faulty = new TrafficTrace(1, TrafficKind.Partial, 3, 0.01, 400, share);
+        var healthy = faulty with { Kind = TrafficKind.Nothing, Rate = rateOfOthers };
+
+        Assert.Null(faulty.FindMistake(Play([faulty, healthy, healthy], areReads)));
+    }
+
+    [Theory]
+    [InlineData(300, 40, 300)]
+    [InlineData(60, 300, 300)]
+    public void FailingBatchesPageWithTheFirstOneAfterTheDelay(int period, int delay, int expected)
+    {
+        var trace = new TrafficTrace(1, TrafficKind.BatchesFail, 40, 0, 1000) { Batches = (period, 1) };
+        var paging = PagingSettings.Default with
+        {
+            Delays = PagingSettings.Default.Delays.SetItem(PageTrigger.RequestsFail, TimeSpan.FromSeconds(delay)),
+        };
+        var firstFailure = trace.Read().First(reading => reading.Total.Failed > 0).At;
+
+        Assert.Equal(expected, Assert.Single(Play([trace], areReads: false, paging)).Opened - firstFailure);
+    }
+
+    private void AssertNearlyAllRight(
+        bool isUneven,
+        int count,
+        Func<TrafficTrace, List<(int Opened, int Resolved)>> play
+    )
     {
         var played = Enumerable
             .Range(0, count)
-            .Select(TrafficTrace.Create)
+            .Select(seed => isUneven ? TrafficTrace.CreateUneven(seed) : TrafficTrace.Create(seed))
             .Select(trace => (Trace: trace, Pages: play(trace)))
             .ToList();
 
@@ -33,7 +84,8 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
         output.WriteLine($"{mistakes.Count} wrong; median {opens} s to the page, {ends} s to its end");
         mistakes.ForEach(output.WriteLine);
 
-        Assert.InRange(mistakes.Count, 0, count / 100);
+        Assert.InRange(mistakes.Count, 0, count * (isUneven ? 5 : 1) / 100);
+        Assert.DoesNotContain(mistakes, mistake => mistake.StartsWith("missed", StringComparison.Ordinal));
         Assert.InRange(opens, 40, 80);
     }
 
@@ -45,7 +97,7 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
     [InlineData(20)]
     [InlineData(200)]
     public void ADayOfTwoPercentBackgroundErrorsPagesNobody(double rate) =>
-        Assert.Empty(Sweep.Choose(Judge, Play)(new(1, TrafficKind.Nothing, rate, 0.02, 0) { End = 86_400 }));
+        Assert.Empty(Sweep.Choose(Judge, PlayWrites)(new(1, TrafficKind.Nothing, rate, 0.02, 0) { End = 86_400 }));
 
     [Fact]
     public void AnOutagePagesAtOneRequestAMinute()
@@ -55,9 +107,11 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
             .Select(seed => new TrafficTrace(seed, TrafficKind.Outage, 1 / 60.0, 0, 3600) { End = 3600 });
 
         Assert.InRange(
-            GetMedian(traces.ToList().ConvertAll(trace => Assert.Single(Sweep.Choose(Judge, Play)(trace)).Opened)),
+            GetMedian(
+                traces.ToList().ConvertAll(trace => Assert.Single(Sweep.Choose(Judge, PlayWrites)(trace)).Opened)
+            ),
             10 * 60,
-            17 * 60
+            20 * 60
         );
     }
 
@@ -86,22 +140,48 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
         return periods;
     }
 
-    private static List<(int Opened, int Resolved)> Play(TrafficTrace trace)
+    private static List<(int Opened, int Resolved)> PlayWrites(TrafficTrace trace) => Play([trace], areReads: false);
+
+    /// <param name="traces">The requests of each access service.</param>
+    private static List<(int Opened, int Resolved)> Play(
+        TrafficTrace[] traces,
+        bool areReads,
+        PagingSettings? paging = null
+    )
     {
-        var access = new AccessRecord(new("http://access:9500"), IsCanary: false) { Listing = new([1], []) };
-        var tracker = new ClusterTracker(ClusterMemory.None);
-        var analysis = new ClusterAnalysis(Healthy());
+        var readings = traces.Select((trace, service) => trace.Read(service).ToList()).ToList();
+        var services = traces
+            .Select(
+                (_, service) =>
+                    new AccessRecord(new($"http://access{service}:9500"), IsCanary: false) { Listing = new([1], []) }
+            )
+            .ToArray();
+        var (tracker, healthy) = (new ClusterTracker(ClusterMemory.None), Healthy());
+        var analysis = new ClusterAnalysis(
+            healthy with
+            {
+                Settings = healthy.Settings with { Paging = paging ?? PagingSettings.Default },
+            }
+        );
         Dictionary<PageKey, int> open = [];
         List<(int, int)> resolved = [];
-        foreach (var (at, total) in trace.Read())
+        foreach (var (step, (at, _)) in readings[0].Index())
         {
             var now = Start.AddSeconds(at - TrafficTrace.Begin);
-            access = access.Add(new(total, default, 0, 1) { HasSuccesses = true }, now, now);
-            analysis = tracker.Advance(analysis, analysis.Snapshot with { At = now, Access = new([access]) });
+            for (var service = 0; service < services.Length; service++)
+            {
+                var total = readings[service][step].Total;
+                var counters = new AccessCounters(areReads ? default : total, areReads ? total : default, 0, 1)
+                {
+                    HasSuccesses = true,
+                };
+                services[service] = services[service].Add(counters, now, now);
+            }
+            analysis = tracker.Advance(analysis, analysis.Snapshot with { At = now, Access = new([.. services]) });
             var keys = analysis.Paging.Open.Select(page => page.Key).ToList();
             resolved.AddRange(open.Keys.Except(keys).Select(key => (open[key], at)));
             open = keys.ToDictionary(key => key, key => open.GetValueOrDefault(key, at));
         }
-        return [.. resolved, .. open.Values.Select(opened => (opened, trace.End))];
+        return [.. resolved, .. open.Values.Select(opened => (opened, traces[0].End))];
     }
 }

@@ -12,6 +12,20 @@ internal enum TrafficKind
     WritersGiveUp,
     Grows,
     ShortWaves,
+
+    // Uneven traffic: clients write in batches, pause, or block on timeouts.
+    BatchesFail,
+    BatchesHalfFail,
+    Blocked,
+    BlockedForTwoMinutes,
+    BlockedInWaves,
+    OutageAfterAPause,
+    BatchesAndADoomedRequest,
+    OneBatchFails,
+    BurstAfterAPause,
+    BurstThenAPause,
+    BlockedForAMoment,
+    RateFalls,
 }
 
 /// <summary>Random writes through one access service. Times are in seconds, and the fault begins at 0.</summary>
@@ -33,12 +47,33 @@ internal sealed record TrafficTrace(
 
     public int End { get; init; } = 1080;
 
-    public bool IsFault => Kind >= TrafficKind.Outage;
+    public bool IsFault => Kind is >= TrafficKind.Outage and <= TrafficKind.OutageAfterAPause;
+
+    public (int Period, int Length) Batches { get; init; } = (60, 1);
+
+    public static TrafficTrace CreateUneven(int seed)
+    {
+        var random = new Random(seed);
+        var kind = TrafficKind.BatchesFail + (seed % 12);
+        var length = kind switch
+        {
+            <= TrafficKind.BatchesHalfFail => 500,
+            TrafficKind.BlockedForTwoMinutes => 120,
+            <= TrafficKind.OutageAfterAPause => 540,
+            _ => Choose(10, 20),
+        };
+        return new(random.Next(), kind, Choose(20, 50, 200), Choose(0, 0.001, 0.01), length)
+        {
+            Batches = (Choose(60, 120, 240), Choose(1, 5, 15)),
+        };
+
+        T Choose<T>(params T[] choices) => choices[random.Next(choices.Length)];
+    }
 
     public static TrafficTrace Create(int seed)
     {
         var random = new Random(seed);
-        var kind = (TrafficKind)(seed % Enum.GetValues<TrafficKind>().Length);
+        var kind = (TrafficKind)(seed % (int)TrafficKind.BatchesFail);
         var length = kind switch
         {
             < TrafficKind.Outage => Choose(10, 20),
@@ -59,10 +94,10 @@ internal sealed record TrafficTrace(
     }
 
     /// <summary>Returns the service's counter at each reading.</summary>
-    public IEnumerable<(int At, RequestCount Total)> Read()
+    public IEnumerable<(int At, RequestCount Total)> Read(int service = 0)
     {
-        var (random, total) = (new Random(Seed), default(RequestCount));
-        for (var at = Begin + random.Next(Step); at + Step < End; at += Step)
+        var (random, total) = (new Random(Seed ^ service), default(RequestCount));
+        for (var at = Begin + (Seed % Step); at + Step < End; at += Step)
         {
             var seconds = Enumerable.Range(at, Step).Select(GetLoad).ToList();
             var failing = seconds.Sum(load => load.Rate * Math.Max(load.Failing, Noise));
@@ -90,6 +125,7 @@ internal sealed record TrafficTrace(
     private (double Rate, double Failing) GetLoad(int second) =>
         Kind switch
         {
+            >= TrafficKind.BatchesFail => GetUnevenLoad(second),
             TrafficKind.BurstThenNoTraffic when second >= Length => (0, 0),
             _ when second < 0 || second >= Length => (Rate, 0),
             TrafficKind.Nothing => (Rate, 0),
@@ -101,6 +137,31 @@ internal sealed record TrafficTrace(
             TrafficKind.Grows => (Rate, second < Length - 150 ? Share : 1),
             _ => (Rate * Retries, 1),
         };
+
+    private (double Rate, double Failing) GetUnevenLoad(int second)
+    {
+        var fails = second >= 0 && second < Length && !(Kind == TrafficKind.BlockedInWaves && second % 120 >= 60);
+        var (failing, elapsed) = (fails ? 1.0 : 0, second - Begin);
+        var batchRate = elapsed % Batches.Period < Batches.Length ? 3 * Rate : 0;
+        return Kind switch
+        {
+            TrafficKind.BatchesAndADoomedRequest => elapsed % 60 < Batches.Length ? (3 * Rate, 0) : (1 / 60.0, 1),
+            TrafficKind.BatchesFail or TrafficKind.OneBatchFails => (batchRate, failing),
+            TrafficKind.BatchesHalfFail => (batchRate, failing / 2),
+            TrafficKind.OutageAfterAPause or TrafficKind.BurstAfterAPause => (
+                second is > -400 and < 0 ? 0 : Rate,
+                failing
+            ),
+            TrafficKind.BurstThenAPause => (
+                second < Length ? Rate
+                : second > 500 ? 0.5
+                : 0,
+                failing
+            ),
+            TrafficKind.RateFalls => (second > 0 ? Rate / 50 : Rate, 0),
+            _ => (fails ? Rate / 50 : Rate, failing),
+        };
+    }
 
     /// <summary>Counts arrivals with exponential gaps. A large count is near its mean anyway.</summary>
     private static long DrawPoisson(Random random, double mean)

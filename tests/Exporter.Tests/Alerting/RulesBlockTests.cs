@@ -119,6 +119,21 @@ public sealed class RulesBlockTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("drop: [DiskBroken]", false)]
+    [InlineData("set: { DiskBroken: { severity: warning } }", false)]
+    public void TheStatusPageShowsOnlyAPageThatTheSiteSends(string change, bool pages)
+    {
+        var status = Play($"rules: {{ profile: compact, {change} }}", 2, "disk 5 broken");
+
+        Assert.Equal(
+            pages,
+            ClustermgrExporter.Web.Html.IncidentView.DescribePage(status, status.Incidents[0]) is not null
+        );
+        Assert.Equal(pages, status.IsCritical);
+    }
+
     [Fact]
     public void RulesPrintsTheSideOfPrometheus()
     {

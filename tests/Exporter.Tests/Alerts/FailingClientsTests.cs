@@ -352,6 +352,21 @@ public sealed class FailingClientsTests
         Assert.DoesNotContain(input.GetSentPages(Matrix.Compact), page => !(page.To < 10 * 60));
     }
 
+    [Fact]
+    public void FailuresThatACauseHasExplainedStayExplainedAfterALongPause()
+    {
+        const string Steps =
+            "1:00 kill 2 3; 4:00 traffic 0; 5:00 start 2 3; 17:00 failures 100; 17:00 traffic 1; 17:12 failures 0";
+
+        Assert.Equal("QuorumDown", Assert.Single(Play(19, Steps).GetSentPages(Matrix.Compact)).Alert);
+    }
+
+    [Theory]
+    [InlineData("0:10 io 40 corrupt; 2:00 process ACCESS overloaded z1", "SomeClientsFail")]
+    [InlineData("0:10 use z0 1; 4:00 process ACCESS stranded", "OutOfSpace AllClientsFail")]
+    public void AFaultThatCannotExplainFailingRequestsDoesNotHideThem(string steps, string pages) =>
+        Assert.Equal(pages, string.Join(' ', Play(6, steps).GetSentPages(Matrix.Compact).Select(page => page.Alert)));
+
     private static InputSeries Play(int minutes, string steps, string settings = "") =>
         CompactRulesTests.Play(
             minutes,

@@ -36,7 +36,7 @@ public sealed class StatusPollTests
             _fixture.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
             TerminalFormat.Pipe
         );
-        Assert.StartsWith("prod: healthy\n", output, StringComparison.Ordinal);
+        Assert.StartsWith("prod: cannot tell, switches could not be read in time\n", output, StringComparison.Ordinal);
         Assert.Contains("\n  switches   0 off; not read: balance\n", output, StringComparison.Ordinal);
         Assert.Equal(9, _fixture.Took.TotalSeconds, 1); // a 3 s timeout at each of the three members
     }
@@ -141,5 +141,35 @@ public sealed class StatusPollTests
             polling.WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken)
         );
         Assert.True(members.Disposed);
+    }
+
+    [Fact]
+    public void AListThatMissesTheDeadlineGivesNoAllClear()
+    {
+        using var cluster = _fixture.Simulated();
+        List<AnswerEdit> slow =
+        [
+            new(null, "/disk/list", _ => { }) { Pause = () => Task.Delay(TimeSpan.FromMinutes(1), _fixture.Clock) },
+        ];
+
+        var report = _fixture.Judge(
+            _ => new EditedMembers(new SimulatorHandler([cluster], _fixture.Clock), slow),
+            StatusCliFixture.Config(cluster)
+        )[0];
+
+        Assert.Matches("^cannot tell, disks.* could not be read in time", report.Verdict.Text);
+        Assert.Null(report.Analysis.Clients.Writes);
+        Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Page).GetCode(report));
+    }
+
+    [Theory]
+    [InlineData("kill 2 3", true)]
+    [InlineData("hang 2 3", false)]
+    public void OnlyAStoppedMemberIsToBeStarted(string fault, bool isStopped)
+    {
+        using var cluster = _fixture.Simulated();
+        SimulatorCommands.Execute(cluster, fault);
+
+        Assert.Equal(isStopped, Regex.IsMatch(_fixture.Status(cluster).Output, "(?m) start it$"));
     }
 }

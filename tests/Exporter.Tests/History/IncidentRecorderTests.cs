@@ -243,4 +243,21 @@ public sealed class IncidentRecorderTests : IDisposable
 
         Assert.Equal(new(1200, 1200), Assert.Single(_recorded.Incidents).FailedRequests);
     }
+
+    [Fact]
+    public void ADiskThatBreaksJustAfterAnOutageGetsNeitherItsStartNorItsFailures()
+    {
+        _recorded.Run(120, "kill 2 3");
+        _recorded.Run(10, "start 2 3");
+        for (var round = 0; round < 60 && !_recorded.Polled.Analysis.FoundIncidents.IsEmpty; round++)
+        {
+            _recorded.Run(10);
+        }
+        var broke = _recorded.Now;
+        _recorded.Run(90, "disk 5 broken");
+
+        var disk = Assert.Single(_recorded.Incidents, incident => incident.Cause == "disks_broken");
+        Assert.Empty(disk.WriteFailures);
+        Assert.InRange(disk.Begin, broke, _recorded.Now);
+    }
 }

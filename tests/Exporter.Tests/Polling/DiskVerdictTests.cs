@@ -121,6 +121,55 @@ public sealed class DiskVerdictTests : SimulatedPolling
         Assert.Contains("disk 5 corrupts data", Describe(ConditionKind.DiskCorrupt), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void ADiskThatReusesAnIdIsNotCorrupt()
+    {
+        Start(new());
+        Play("io 5 corrupt", seconds: 40);
+        var (snapshot, listed) = (Analysis.Snapshot, Analysis.Snapshot.HostChunks!);
+        var renewed = listed with
+        {
+            Hosts = listed.Hosts.SetItems(
+                listed.Hosts.Select(host =>
+                    KeyValuePair.Create(
+                        host.Key,
+                        host.Value with
+                        {
+                            Listed =
+                            [
+                                .. host.Value.Listed.Select(disk =>
+                                    disk with
+                                    {
+                                        CreatedAt = snapshot.WallClockAt.AddSeconds(1),
+                                    }
+                                ),
+                            ],
+                        }
+                    )
+                )
+            ),
+        };
+
+        Assert.True(new ClusterAnalysis(snapshot.Apply(listed)).Diagnosis.Holds(ConditionKind.DiskCorrupt));
+        Assert.False(new ClusterAnalysis(snapshot.Apply(renewed)).Diagnosis.Holds(ConditionKind.DiskCorrupt));
+    }
+
+    [Fact]
+    public void ADiskThatFailsJustAfterItsHangHasResolvedPagesAndIsToBeReplaced()
+    {
+        Start(new());
+        Play("io 5 hung", seconds: 100);
+        Play("io 5 none", seconds: 90);
+        Assert.Empty(Analysis.Paging.Open);
+
+        Play("disk 5 broken", seconds: 40);
+        Assert.Equal(PageKind.DiskBroken, Assert.Single(Analysis.Paging.Open).Key.Kind);
+
+        Play("disk 5 repaired", seconds: 90);
+        var text = Documents.PageText.Create(Assert.Single(Analysis.Paging.Open), Analysis.Snapshot);
+        Assert.StartsWith("The data is repaired. Replace", text.Advice, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("inspect 5 bad 0")]
     [InlineData("disk 5 dropped")]

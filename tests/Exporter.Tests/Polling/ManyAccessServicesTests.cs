@@ -55,8 +55,16 @@ public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture
 
         polled.Run(95);
         Assert.Empty(polled.Analysis.Paging.Open);
+        Assert.Empty(ListHistory());
         polled.Run(45);
         Assert.NotEmpty(polled.Analysis.Paging.Open);
+        Assert.Single(ListHistory());
+
+        IEnumerable<object> ListHistory()
+        {
+            polled.Registry.Clusters.Single().Publication.Publish(AlertList.None, isPreview: false);
+            return polled.Registry.Incidents.List();
+        }
     }
 
     [Fact]

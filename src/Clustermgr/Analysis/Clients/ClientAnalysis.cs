@@ -32,7 +32,7 @@ public sealed record ClientAnalysis(
     public IEnumerable<AccessRecord> StrandedAccess =>
         from access in Requests.Get(AccessState.Failing)
         where
-            Requests.FailsAlone(access)
+            (Requests.FailsAllWrites(access) || Requests.FailsAlone(access))
             && !Services.FindIdcsWithoutProxy().Any()
             && !Requests.Dead.Contains(access.Name)
         where
@@ -45,9 +45,16 @@ public sealed record ClientAnalysis(
             )
         select access;
 
-    /// <summary>Whether requests also fail through an access service that is not stranded, and has a working proxy. A
-    /// dead access service or proxy cannot be the reason for that.</summary>
-    public bool FailsElsewhere => FindFailingWithProxy(Services, Requests).Except(StrandedAccess).Any();
+    /// <summary>Whether requests fail through several access services, one of which has a working proxy. A
+    /// faulty access service or proxy cannot be the reason for that.</summary>
+    public bool FailsElsewhere => FindFailingWithProxy(Services, Requests).Any(access => !Requests.FailsAlone(access));
+
+    /// <summary>Whether the only sign of a fault is dead addresses from DNS, which have not paged yet. DNS goes on
+    /// listing a replaced pod for a while.</summary>
+    public bool MayBeReplacingPods =>
+        Snapshot.Access.AreFromDns
+        && Requests is { IsAnyDead: true, Writes.Fails: false, Reads.Fails: false }
+        && !Raft.Memory.HasOutagePaged;
 
     /// <summary>Whether clients must be failing, by the members or by dead processes, and no write disproves it. A
     /// canary names its cluster, so it cannot disprove that a member rejects clients.</summary>

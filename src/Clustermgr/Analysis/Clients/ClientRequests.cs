@@ -138,7 +138,7 @@ public sealed class ClientRequests
 
     /// <summary>Whether all writes through this service fail, at least at times, while those through another one
     /// work.</summary>
-    public bool FailsAlone(AccessRecord access) =>
+    public bool FailsAllWrites(AccessRecord access) =>
         GetVerdicts(access).Writes is { Fails: true } writes
         && (
             writes.Answer == ClientCan.No
@@ -148,6 +148,15 @@ public sealed class ClientRequests
             )
         )
         && Counted.Any(other => GetVerdicts(other).Writes.IsFresh);
+
+    /// <summary>Whether writes or reads fail through this service, while the other services together work. If those
+    /// fail too, so does the sum of all, which is one page.</summary>
+    public bool FailsAlone(AccessRecord access)
+    {
+        var (writes, reads) = GetVerdicts(access);
+        return (writes.Fails && DoOthersWork(access, traffic => traffic.Writes))
+            || (reads.Fails && DoOthersWork(access, traffic => Classify(traffic).AnsweredReads));
+    }
 
     /// <summary>Requests per second, and the share that fails. The windows of the services differ in length.</summary>
     public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
@@ -192,6 +201,30 @@ public sealed class ClientRequests
                 ? Message.Verbatim($"{access.Name}: {failure}")
                 : Messages.AccessNotMeasuredYet(access.Name),
         };
+
+    /// <summary>Compares the moments of the service's newest failures, because a fault can come in waves.</summary>
+    private bool DoOthersWork(AccessRecord access, Func<Traffic, RequestCount> kind)
+    {
+        const int Moments = 4;
+        var share = Snapshot.Settings.Paging.FailingShare;
+        var others = (
+            from own in access.Window.Samples
+            join all in Window.Samples on own.At equals all.At
+            select (
+                HasFailed: kind(own.Traffic).FailedShare >= share,
+                Count: kind(all.Traffic).Since(kind(own.Traffic))
+            )
+        )
+            .ToList()
+            .FindAll(sample => sample.Count.All > 0);
+        var compared = others.Exists(sample => sample.HasFailed) ? others.FindAll(sample => sample.HasFailed) : others;
+        var sum = default(RequestCount);
+        for (var age = 1; age <= compared.Count && (age <= Moments || sum.All < TrafficWindow.EnoughRequests); age++)
+        {
+            sum = sum.Add(compared[^age].Count);
+        }
+        return sum.FailedShare < share;
+    }
 
     /// <summary>Reads that ended early count as failed only if something else shows a fault.</summary>
     private Traffic Classify(Traffic traffic) =>

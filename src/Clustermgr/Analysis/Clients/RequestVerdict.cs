@@ -5,7 +5,8 @@ using Clustermgr.Sources.Access;
 namespace Clustermgr.Analysis.Clients;
 
 /// <summary>What the writes, or the reads, of one access service or of all show. Each verdict is computed from the
-/// previous one. A reading without requests says nothing, so the windows count readings, not time.</summary>
+/// previous one. A reading counts for its time, not for its requests, because clients that fail often slow down.
+/// </summary>
 public sealed record RequestVerdict
 {
     public static readonly RequestVerdict None = new();
@@ -13,9 +14,12 @@ public sealed record RequestVerdict
     /// <summary>From this share on, all requests count as failing.</summary>
     internal const double NearlyAll = 0.9;
 
-    /// <summary>The readings that remain of each window without its worst: with those, 3 and 12 minutes.</summary>
-    private const int ShortWindow = 14,
-        LongWindow = 68;
+    /// <summary>The seconds that remain of each window without a burst: with it, 3 and 12 minutes by default.</summary>
+    private const int ShortWindow = 140,
+        LongWindow = 680;
+
+    /// <summary>The seconds that tell whether some requests fail, or all.</summary>
+    private const int LevelWindow = 40;
 
     /// <summary>Requests must succeed for this long to end a failure, because it can come in waves.</summary>
     private static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
@@ -27,7 +31,7 @@ public sealed record RequestVerdict
 
     public bool Fails => Answer > ClientCan.Yes;
 
-    /// <summary>Whether the newest reading has requests, and they fail.</summary>
+    /// <summary>Whether the newest sample has requests that fail, and the newest reading fails too.</summary>
     public bool FailsNow { get; private init; }
 
     /// <summary>Whether more than a burst has failed, and the recovery has not been seen since.</summary>
@@ -37,30 +41,44 @@ public sealed record RequestVerdict
     public bool IsFresh { get; private init; }
 
     /// <summary>Whether requests succeed, and enough were counted to rule out waves of failures.</summary>
-    public bool IsClean => !IsSustained && Recent.FailedShare < Settings.FailingShare && Readings.Length >= ShortWindow;
+    public bool IsClean =>
+        !IsSustained
+        && Recent.FailedShare < Settings.FailingShare
+        && Readings.Sum(reading => reading.Seconds) >= ShortWindow;
 
     private PagingSettings Settings { get; init; } = PagingSettings.Default;
 
     private DateTimeOffset? ReadAt { get; init; }
 
-    private ImmutableArray<(DateTimeOffset At, RequestCount Count)> Readings { get; init; } = [];
+    /// <summary>Newest first.</summary>
+    private ImmutableArray<Reading> Readings { get; init; } = [];
 
-    private int BurstReadings =>
-        (int)Math.Ceiling(Settings.GetDelay(PageTrigger.RequestsFail) / TrafficWindow.Interval);
+    /// <summary>Requests that are too few to judge, and join the next sample.</summary>
+    private Reading? Unfinished { get; init; }
+
+    /// <summary>The newest sample that had requests.</summary>
+    private RequestCount Newest { get; init; }
+
+    private double BurstSeconds => Settings.GetDelay(PageTrigger.RequestsFail).TotalSeconds;
 
     /// <summary>Whether the readings after a time still fail without their worst ones, in either window.</summary>
     internal bool ExceedsBurst(DateTimeOffset after)
     {
         return FailsWithoutWorst(ShortWindow) || FailsWithoutWorst(LongWindow);
 
-        bool FailsWithoutWorst(int window) =>
-            Readings
-                .TakeLast(window + BurstReadings)
-                .Where(reading => reading.At > after)
-                .OrderByDescending(reading => reading.Count.Failed)
-                .Skip(BurstReadings)
-                .Aggregate(default(RequestCount), (sum, reading) => sum.Add(reading.Count))
-                .Fails(Settings.FailingShare);
+        bool FailsWithoutWorst(int window)
+        {
+            // Short readings go first: a burst may follow a pause, which makes its first reading long.
+            var worstFirst = Take(Readings, window + BurstSeconds)
+                .Where(reading => reading.From > after)
+                .OrderByDescending(reading => reading.Count.FailedShare / reading.Seconds)
+                .ToList();
+            var rest = worstFirst[Take(worstFirst, BurstSeconds).Count..];
+            // A reading that took longer than a burst to fill shows low traffic, so its failures always count.
+var slow = worstFirst.Where(reading => (reading.To - reading.From).TotalSeconds > BurstSeconds);
+return rest.Union(slow).Sum(reading => reading.Count.Failed) >= RequestCount.MinFailures
+                && GetFailedShare(rest) >= Settings.FailingShare;
+        }
     }
 
     internal RequestVerdict Advance(TrafficWindow window, Func<Traffic, RequestCount> kind, ClusterSnapshot snapshot)
@@ -77,17 +95,17 @@ public sealed record RequestVerdict
         }
 
         var recent = window.GetRecent(kind, now);
-        var newest = recent.All > 0 ? next.Readings.LastOrDefault() : default;
+        var newest = recent.All > 0 ? next.Newest : default;
         var fails =
-            (next.IsSustained && newest.Count.FailedShare >= share)
+            (next.IsSustained && newest.FailedShare >= share)
             || (recent.Fails(share) && SumLast(TrafficWindow.Minute).FailedShare >= share);
-        var areAll = fails && next.SumAfter(newest.At - (3.5 * TrafficWindow.Interval)).Fails(NearlyAll);
+        var areAll = fails && GetFailedShare(Take(next.Readings, LevelWindow)) >= NearlyAll;
         return next with
         {
             Answer =
                 areAll ? ClientCan.No
                 : fails ? ClientCan.Sometimes
-                : recent.FailedShare < share || newest.Count.FailedShare < share ? ClientCan.Yes
+                : recent.FailedShare < share || newest.FailedShare < share ? ClientCan.Yes
                 : null,
             Recent = recent,
             FailsNow = next.FailsNow && now - next.ReadAt < Thresholds.RequestsStaleAfter,
@@ -99,29 +117,72 @@ public sealed record RequestVerdict
 
     private RequestVerdict Add(DateTimeOffset at, RequestCount count)
     {
-        var next = this with
+        if (count.All == 0)
+        {
+            return this with { ReadAt = at, FailsNow = false };
+        }
+        var reading = new Reading(Unfinished?.From ?? at, at, count.Add(Unfinished?.Count ?? default), GetSeconds(at));
+        var next = reading.Count.All < RequestCount.MinFailures ? this with { Unfinished = reading } : Finish(reading);
+        return next with
         {
             ReadAt = at,
-            FailsNow = count.FailedShare >= Settings.FailingShare,
-            Readings = count.All == 0 ? Readings : [.. Readings.TakeLast(LongWindow + BurstReadings - 1), (at, count)],
+            Newest = count,
+            FailsNow = IsFailing(count) && next.Readings is [var newest, ..] && IsFailing(newest.Count),
         };
-        if (next.FailsNow)
+    }
+
+    private RequestVerdict Finish(Reading reading)
+    {
+        var next = this with
+        {
+            Unfinished = null,
+            Readings = [.. Take(Readings.Prepend(reading), LongWindow + BurstSeconds)],
+        };
+        if (IsFailing(reading.Count))
         {
             return next with { IsSustained = IsSustained || next.ExceedsBurst(after: default) };
         }
         // After a recovery, the old failures must not turn the next stray error into a page.
-        var hasRecovered = IsSustained && next.SumAfter(at - CleanAfter).FailedShare < Settings.FailingShare;
-        return hasRecovered ? next with { IsSustained = false, Readings = [next.Readings[^1]] } : next;
+        var hasRecovered =
+            IsSustained
+            && GetFailedShare([.. next.Readings.TakeWhile(old => reading.To - old.To < CleanAfter)])
+                < Settings.FailingShare;
+        return hasRecovered ? next with { IsSustained = false, Readings = [reading] } : next;
     }
 
-    /// <summary>Sums the readings after a time, and older ones until there are enough requests to judge.</summary>
-    private RequestCount SumAfter(DateTimeOffset time)
+    /// <summary>A reading counts for the time since the previous one, but for a burst at most. The rounding removes
+    /// the jitter of timers.</summary>
+    private double GetSeconds(DateTimeOffset at)
     {
-        var sum = default(RequestCount);
-        for (var i = Readings.Length - 1; i >= 0 && (Readings[i].At > time || sum.All < RequestCount.MinFailures); i--)
-        {
-            sum = sum.Add(Readings[i].Count);
-        }
-        return sum;
+        var interval = TrafficWindow.Interval.TotalSeconds;
+        var elapsed = Readings is [var last, ..] ? Math.Round((at - last.To).TotalSeconds) : interval;
+        return Math.Clamp(elapsed, 1, Math.Max(BurstSeconds, interval));
     }
+
+    private bool IsFailing(RequestCount count) => count.FailedShare >= Settings.FailingShare;
+
+    /// <summary>Takes readings until they cover a time.</summary>
+    private static List<Reading> Take(IEnumerable<Reading> readings, double seconds)
+    {
+        List<Reading> taken = [];
+        foreach (var reading in readings)
+        {
+            if (seconds <= 0)
+            {
+                break;
+            }
+            taken.Add(reading);
+            seconds -= reading.Seconds;
+        }
+        return taken;
+    }
+
+    private static double? GetFailedShare(List<Reading> readings) =>
+        readings.Count == 0
+            ? null
+            : readings.Sum(reading => reading.Count.FailedShare * reading.Seconds)
+                / readings.Sum(reading => reading.Seconds);
+
+    /// <summary>Consecutive samples that have at least ten requests together.</summary>
+    private sealed record Reading(DateTimeOffset From, DateTimeOffset To, RequestCount Count, double Seconds);
 }

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Conditions;
@@ -11,7 +12,7 @@ internal static class DiskConditions
         [
             .. FindRepairsWithoutTarget(analysis),
             .. FindExpiredDisks(analysis),
-            .. FindDisksNotReplaced(analysis.Snapshot.Disks),
+            .. FindDisksNotReplaced(analysis.Snapshot.Disks, analysis.Snapshot.Hosts),
             .. FindUnitsLeftBehind(analysis.Snapshot.Disks),
             .. FindReservesLow(analysis),
             .. FindIdcsWithoutSpareDisk(analysis),
@@ -98,11 +99,13 @@ internal static class DiskConditions
                 .Select(host => new Sentence($"{host.Host} has an expired heartbeat."));
     }
 
-    private static IEnumerable<Condition> FindDisksNotReplaced(DiskRecords disks) =>
+    private static IEnumerable<Condition> FindDisksNotReplaced(DiskRecords disks, HostRecords hosts) =>
         ConditionKind.DiskNotReplaced.DecideEach(
             isKnown: disks.ReadAt is not null && !(disks.FirstCut <= DiskState.Repaired),
             from record in disks.Disks
             where record.IsRepaired && !disks.Replaced.GetValueOrDefault(record.Disk.Id, true)
+            // A blobnode that was unregistered is gone for good.
+            where hosts.Find(record.Disk.Host) is not null || !hosts.All.Any(host => host.IsBlobnode)
             select new Finding(
                 new(Disk: $"{record.Disk.Id}"),
                 $"{record.Disk.Host} {record.Disk.Path} in {record.Disk.Idc} was repaired and not replaced.",

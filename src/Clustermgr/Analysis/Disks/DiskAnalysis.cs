@@ -131,7 +131,8 @@ public sealed class DiskAnalysis
     {
         var known = Memory.HungDisks;
         var recovered = known.Where(hang =>
-            Snapshot.At - hang.Value.LastSeen > HangRetention && !Snapshot.Disks.FailedAt.ContainsKey(hang.Key)
+            (Snapshot.At - hang.Value.LastSeen > HangRetention || !IsPagedOrFailed(hang.Key))
+            && !Snapshot.Disks.FailedAt.ContainsKey(hang.Key)
         );
         return known
             .RemoveRange(recovered.Select(hang => hang.Key))
@@ -140,6 +141,11 @@ public sealed class DiskAnalysis
                 let began = known.TryGetValue(disk.Id, out var hang) ? hang.Began : Snapshot.At
                 select KeyValuePair.Create(disk.Id, (began, Snapshot.At))
             );
+
+        // Only an open DiskHung stands in for DiskBroken.
+        bool IsPagedOrFailed(ulong id) =>
+            Health.Get(DiskHealth.Failed).Any(disk => disk.Id == id)
+            || Memory.IsPagedAsHung(id);
     }
 
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have

@@ -18,11 +18,43 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         field ??= [
             .. new[]
             {
-                FindInRequests(Clients.Requests.Writes, ConditionKind.WriteRequestsFail)
-                    ?? FindInRequests(Clients.Requests.Reads, ConditionKind.ReadRequestsFail),
+                FindInRequests(Clients.Requests.Writes, ConditionKind.WriteRequestsFail),
+                FindInRequests(Clients.Requests.Reads, ConditionKind.ReadRequestsFail),
                 FindInCanary() ?? Infer(),
             }.OfType<PageCandidate>(),
         ];
+
+    /// <summary>The same rule for each access service, whose share of all requests may be small.</summary>
+    public IEnumerable<PageCandidate> FindSignsOfServices()
+    {
+        foreach (var access in Clients.Requests.Counted.Where(Clients.Requests.FailsAlone))
+        {
+            var (writes, reads) = Clients.Requests.GetVerdicts(access);
+            if (
+                (
+                    FindInRequests(writes, ConditionKind.WriteRequestsFail)
+                    ?? FindInRequests(reads, ConditionKind.ReadRequestsFail)
+                )
+                is not { } sign
+            )
+            {
+                continue;
+            }
+            var own = incidents
+                .Where(incident => incident.CanExplain(ConditionKind.AccessUnresponsive))
+                .Select(incident => incident.Narrow(new(Host: access.Name)));
+            var incident = own.FirstOrDefault();
+            yield return sign with
+            {
+                Key = PageKey.ForRequestsThrough(access.Name),
+                Scope = OutageScope.Local,
+                Incident = incident ?? sign.Incident,
+                Sentences = incident is null ? sign.Sentences : [],
+                MayOpen = sign.MayOpen && !before.IsImpactOpen,
+                MinDelay = before.IsOutageOpen || analysis.Storage.Health.MayHangSoon ? SettleTime : default,
+            };
+        }
+    }
 
     public IEnumerable<PageCandidate> Find()
     {
@@ -59,6 +91,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             ? Create(PageTrigger.RequestsFail, PageKey.Measured, needs) with
             {
                 MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),
+                IsAboutReads = needs == ConditionKind.ReadRequestsFail,
             }
             : null;
 
@@ -78,7 +111,11 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             ? PageKey.Measured
             : PageKey.Inferred;
         var failsNow = failing.Exists(tries => tries is not { Put.Last.Error: "", Get.Last.Error: "" });
-        return Create(PageTrigger.CanaryFails, subject, [.. PageEvidence.OfClients]) with { MayOpen = failsNow };
+        return Create(PageTrigger.CanaryFails, subject, [.. PageEvidence.OfClients]) with
+        {
+            MayOpen = failsNow,
+            IsAboutReads = failing.Exists(tries => tries.Get.IsFailing is true),
+        };
     }
 
     private PageCandidate? Infer()
@@ -105,6 +142,9 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
                 && incident.CanExplain(ConditionKind.ClientsCannotWrite)
                 && !(incident.IsLocal && Clients.FailsElsewhere)
             );
+        // Full disks cannot fail reads.
+        cause =
+            cause?.Page == PageKind.OutOfSpace && needs.SequenceEqual([ConditionKind.ReadRequestsFail]) ? null : cause;
         var writes =
             trigger == PageTrigger.CanaryFails ? ConditionKind.CanaryCannotWrite : ConditionKind.ClientsCannotWrite;
         var shown = analysis.FindHolding(writes).Concat(analysis.FindHolding(ConditionKind.ClientsCannotRead));

@@ -16,6 +16,8 @@ internal sealed record PageCandidate(
     /// <summary>False for a fault that keeps its page open, but opens none.</summary>
     public bool MayOpen { get; init; } = true;
 
+    public bool IsAboutReads { get; init; }
+
     public Subject Subject { get; init; } = Subject.Cluster;
 
     /// <summary>The details. If no cause is known, the first sentence is the title.</summary>

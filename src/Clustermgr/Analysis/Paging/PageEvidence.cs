@@ -67,26 +67,31 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
     public bool IsPaused(Page page)
     {
         var requests = analysis.Clients.Requests;
-        if (requests.Counted.FirstOrDefault(one => PageKey.ForRequestsThrough(one.Name) == page.Key) is { } access)
+        var access = requests.Counted.FirstOrDefault(one => PageKey.ForRequestsThrough(one.Name) == page.Key);
+        var (ofWrites, ofReads) = access is null ? (requests.Writes, requests.Reads) : requests.GetVerdicts(access);
+        RequestVerdict[] verdicts =
+        [
+            page.Needs(ConditionKind.WriteRequestsFail) ? ofWrites : RequestVerdict.None,
+            page.Needs(ConditionKind.ReadRequestsFail) ? ofReads : RequestVerdict.None,
+        ];
+        if (access is not null)
         {
-            return requests.GetVerdicts(access).Writes
-                is { Recent.All: > 0 }
-                    and ({ IsSustained: true } or { Answer: not ClientCan.Yes });
+            return verdicts.Any(verdict =>
+                verdict.Recent.All > 0 && (verdict.IsSustained || verdict.Answer != ClientCan.Yes)
+            );
         }
-        var verdict =
-            page.Needs(ConditionKind.WriteRequestsFail) ? requests.Writes
-            : page.Needs(ConditionKind.ReadRequestsFail) ? requests.Reads
-            : RequestVerdict.None;
         if (page.Key.IsAboutImpact)
         {
-            return verdict is { IsSustained: true, Recent.All: > 0 };
+            return verdicts.Any(verdict => verdict is { IsSustained: true, Recent.All: > 0 });
         }
         // A process is back only when clustermgr counts the hosts again, which can take five minutes.
         var isReturning =
             analysis.Clients.Writes is { Obstacle: WriteObstacle.Returning } writes
             && (analysis.Clients.IsFailureInferred || !writes.Failing.IsEmpty);
         return (isReturning && page.Scope is not null && !analysis.Memory.Paging.IsImpactOpen)
-            || (verdict.IsSustained && incidents.Any(incident => incident.Cause == page.Cause));
+            || (
+                verdicts.Any(verdict => verdict.IsSustained) && incidents.Any(incident => incident.Cause == page.Cause)
+            );
     }
 
     /// <summary>Only a page about requests needs a successful one to end.</summary>

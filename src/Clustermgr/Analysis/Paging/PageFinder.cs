@@ -17,7 +17,8 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     public IEnumerable<PageCandidate> Find() =>
         FindCausesOfClients()
             .Concat(FindSymptoms())
-            .Concat(FindFaultyAccess())
+            .Concat(FindDeadAccess())
+            .Concat(FindFailingAccess())
             .Concat(FindSecondCauses())
             .Concat(FindLeaderGaps())
             .Concat(_sidecar.Find())
@@ -28,14 +29,25 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
 
     /// <summary>Conditions that page by themselves. A later, larger fault may explain such a condition too, but does
     /// not end the page that it has opened.</summary>
-    private IEnumerable<PageCandidate> FindSymptoms() =>
-        from trigger in PageTrigger.All
-        where trigger.Page is not null
-        from symptom in _storage.Find(ConditionKind.Find(trigger.Key)!, trigger, subject => GetKey(trigger, subject))
-        from candidate in Attribute(symptom)
-            .DefaultIfEmpty(symptom)
-            .Concat(before.IsOpen(symptom.Key) ? [symptom with { MayOpen = false }] : [])
-        select trigger.IsOutage ? AsOutage(candidate) : candidate;
+    private IEnumerable<PageCandidate> FindSymptoms()
+    {
+        foreach (var trigger in PageTrigger.All.Where(trigger => trigger.Page is not null))
+        {
+            var condition = ConditionKind.Find(trigger.Key)!;
+            foreach (var symptom in _storage.Find(condition, trigger, subject => GetKey(trigger, subject)))
+            {
+                var candidates = Attribute(symptom).DefaultIfEmpty(symptom).ToList();
+                if (before.IsOpen(symptom.Key))
+                {
+                    candidates.Add(symptom with { MayOpen = false });
+                }
+                foreach (var candidate in candidates)
+                {
+                    yield return trigger.IsOutage ? AsOutage(candidate) : candidate;
+                }
+            }
+        }
+    }
 
     private PageKey GetKey(PageTrigger trigger, Subject subject) =>
         subject.Idc.Length > 0 ? GetProxyKey(subject.Idc)
@@ -44,37 +56,31 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
 
     /// <summary>A cause that fails clients pages under its own name.</summary>
     private IEnumerable<PageCandidate> FindCausesOfClients() =>
-        from sign in _clients.Signs
+        from sign in _clients.Signs.Concat(_clients.FindSignsOfServices())
         from cause in Attribute(sign)
         select AsOutage(cause).Waiting(before.IsOutageOpen ? ClientPages.SettleTime : default);
 
-    /// <summary>One access service pages even if its share of all requests is small, or unknown.</summary>
-    private IEnumerable<PageCandidate> FindFaultyAccess()
+    private IEnumerable<PageCandidate> FindDeadAccess()
     {
         var requests = analysis.Clients.Requests;
         var incident = incidents.FirstOrDefault(found => found.CanExplain(ConditionKind.AccessUnresponsive));
         var delay = analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.AccessDown);
         foreach (var access in requests.IsAnyDead ? requests.Dead : [])
         {
-            yield return Create(GetDeadKey(access), access, PageTrigger.AccessDown, ConditionKind.AccessUnresponsive)
-                .Waiting(analysis.Snapshot.Access.AreFromDns ? delay + DnsLag : delay);
-        }
-        foreach (var access in analysis.Clients.StrandedAccess)
-        {
-            if (requests.GetVerdicts(access).Writes is { IsSustained: true, FailsNow: true } writes)
+            var narrowed = incident?.Narrow(new(Host: access)) ?? incident;
+            yield return new(GetDeadKey(access), PageTrigger.AccessDown, narrowed, ConditionKind.AccessUnresponsive)
             {
-                var key = PageKey.ForRequestsThrough(access.Name);
-                yield return Create(key, access.Name, PageTrigger.RequestsFail, ConditionKind.WriteRequestsFail) with
-                {
-                    MayOpen = !before.IsImpactOpen && writes.ExceedsBurst(before.ExplainedUntil),
-                    MinDelay = before.IsOutageOpen ? ClientPages.SettleTime : default,
-                };
-            }
+                Scope = OutageScope.Local,
+                MinDelay = analysis.Snapshot.Access.AreFromDns ? delay + DnsLag : delay,
+            };
         }
-
-        PageCandidate Create(PageKey key, string access, PageTrigger trigger, ConditionKind needs) =>
-            new(key, trigger, incident?.Narrow(new(Host: access)) ?? incident, needs) { Scope = OutageScope.Local };
     }
+
+    /// <summary>A cause with a page of its own postpones the page of one service. The extra minute lets the page
+    /// about all requests come first, which then stands for both.</summary>
+    private IEnumerable<PageCandidate> FindFailingAccess() =>
+        from sign in _clients.FindSignsOfServices()
+        select Attribute(sign).Any() ? sign.Waiting(Pager.Postponement + ClientPages.SettleTime) : sign;
 
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
     /// could. One blobnode cannot, unless its IDC has no spare.</summary>
@@ -109,16 +115,22 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     private IEnumerable<PageCandidate> Attribute(PageCandidate symptom) =>
         symptom.Incident switch
         {
+            null or { Page: null } => [],
             { Page: PageKind.HostsDown } => _storage.SplitByHost(symptom),
             { Page: PageKind.DiskHung } => _storage.SplitByHungDisk(symptom),
-            { Page: PageKind.SomeClientsFail, Subjects.IsEmpty: true } => from access in symptom.Trigger
-            == PageTrigger.RequestsFail
-                ? []
-                : analysis.Clients.Requests.Dead
-            select Narrow(symptom, GetDeadKey(access), access),
+            { Page: PageKind.SomeClientsFail, Subjects.IsEmpty: true } => SplitByDeadAccess(symptom),
             { Page: { } kind } incident => GetKeys(kind, incident).Select(key => Narrow(symptom, key, key.Subject)),
-            _ => [],
         };
+
+    private IEnumerable<PageCandidate> SplitByDeadAccess(PageCandidate symptom)
+    {
+        // A dead service counts no requests, so failures that were counted are not its symptom.
+        if (symptom.Trigger == PageTrigger.RequestsFail)
+        {
+            return [];
+        }
+        return analysis.Clients.Requests.Dead.Select(access => Narrow(symptom, GetDeadKey(access), access));
+    }
 
     private IEnumerable<PageKey> GetKeys(PageKind kind, Incident incident) =>
         kind switch

@@ -17,10 +17,14 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
     /// <summary>From when this process may vote that there is a quorum; null until it has seen a leader.</summary>
     internal DateTimeOffset? QuorumVoteFrom { get; init; }
 
+    /// <summary>When the fault of the last resolved outage ended. Clients may pause for long after it.</summary>
+    internal DateTimeOffset? LastOutageEnd { get; init; }
+
     /// <summary>Requests that failed before this time belong to a cause that is gone, and open no page.</summary>
-    internal DateTimeOffset ExplainedUntil =>
-        Open.Concat(Resolved).Where(page => page.Scope is not null).Max(page => page.GoneSince?.AddSeconds(30))
-        ?? default;
+    public DateTimeOffset ExplainedUntil => FindOutageEnd(Open)?.AddSeconds(30) ?? default;
+
+    internal DateTimeOffset? FindOutageEnd(IEnumerable<Page> pages) =>
+        pages.Where(page => page.Scope is not null).Select(page => page.GoneSince).Append(LastOutageEnd).Max();
 
     internal bool IsOutageOpen => Open.Any(page => page.Scope is not null);
 

@@ -34,11 +34,11 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         // The causes come first, so that they can still postpone the page about the impact.
         foreach (var fault in faults.Where(same => !before.IsOpen(same.Key)).OrderBy(same => same.Key.IsAboutImpact))
         {
-            var isPostponed = fault.Key.IsAboutImpact && pages.Exists(Postpones);
-            if (fault.Where(one => one.MayOpen).MinBy(one => GetTimeLeft(one, isPostponed)) is not { } next)
+            if (fault.Where(one => one.MayOpen).MinBy(one => GetTimeLeft(one, IsPostponed(one, pages))) is not { } next)
             {
                 continue;
             }
+            var isPostponed = IsPostponed(next, pages);
             var left = GetTimeLeft(next, isPostponed);
             if (left == TimeSpan.Zero)
             {
@@ -56,6 +56,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         var list = new PageList([.. pages.Except(over).OrderBy(page => page.Key.Kind)], [.. AdvanceTimers(candidates)])
         {
             At = _now,
+            LastOutageEnd = before.FindOutageEnd(over),
             Pending = [.. pending],
             Resolved = [.. before.Resolved.Where(page => _now - page.GoneSince <= page.HoldDown + FlapWindow), .. over],
             QuorumVoteFrom = before.QuorumVoteFrom ?? FindFirstQuorumVote(),
@@ -110,6 +111,10 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
             Scope = seen.Min(candidate => candidate.Scope) ?? (_evidence.AreWritesClear ? null : page.Scope),
         };
     }
+
+    private bool IsPostponed(PageCandidate fault, List<Page> open) =>
+        fault.Key.IsAboutImpact
+        && open.Exists(page => Postpones(page) && !(fault.IsAboutReads && page.Key.Kind == PageKind.OutOfSpace));
 
     /// <summary>A faulty proxy or access service does not explain requests that fail through another one. A page
     /// still counts in the round in which it resolves, so that the next cause can take over.</summary>

@@ -24,6 +24,13 @@ internal static class DiskBatchParser
                     OversoldFreeChunks = disk.Figure("oversold_free_chunk_cnt"u8, absent: Absent.Anywhere),
                     UsedChunks = disk.Figure("used_chunk_cnt"u8),
                     Size = disk.Figure("size"u8, absent: Absent.Anywhere),
+                    CreatedAt = DateTimeOffset.TryParse(
+                        disk.Text("create_time"u8, absent: Absent.Anywhere),
+                        CultureInfo.InvariantCulture,
+                        out var created
+                    )
+                        ? created
+                        : null,
                     Used = disk.Figure("used"u8, absent: Absent.Anywhere),
                 },
             out reason

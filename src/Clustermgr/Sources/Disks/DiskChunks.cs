@@ -4,6 +4,8 @@ public readonly record struct DiskChunks(ulong Id, string Path, long Used, long 
 {
     public bool IsReadonly { get; init; }
 
+    internal DateTimeOffset? CreatedAt { get; init; }
+
     public long Size { get; init; }
 
     /// <summary>The fraction of chunks in use, rounded to three decimals; null if the disk has no chunks.</summary>

@@ -23,5 +23,7 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
     public long? Used { get; init; }
 
     /// <summary>The host and port of the blobnode, without the scheme.</summary>
+    internal DateTimeOffset? CreatedAt { get; init; }
+
     internal string HostName => Host.Split("://")[^1];
 }

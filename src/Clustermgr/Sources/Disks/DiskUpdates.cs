@@ -19,6 +19,7 @@ public static class DiskUpdates
             At = hosts.At,
             HostChunks = hosts,
             LastHostChunks = hosts,
+            DiskIo = ForgetPredecessors(before, hosts),
             Disks = (
                 before.Disks.Truncated ? before.Disks.WithLists(before.Disks.Lists, hosts.At, hosts) : before.Disks
             ).WithReplaced(hosts),
@@ -51,4 +52,23 @@ public static class DiskUpdates
         {
             Disks = before.Disks with { Progress = before.Disks.Progress.SetItem(progress.Disk, progress) },
         };
+
+    /// <summary>Forgets the bad shards of each disk whose id now belongs to another disk.</summary>
+    private static DiskIoRecords ForgetPredecessors(ClusterSnapshot before, HostChunks hosts)
+    {
+        var records = before.DiskIo.ByHost;
+        foreach (var (host, measured) in before.DiskIo.ByHost)
+        {
+            records = records.SetItem(host, measured.RemoveAll(io => io.Damage is not null && IsSucceeded(host, io)));
+        }
+        return before.DiskIo with { ByHost = records };
+
+        bool IsSucceeded(string host, DiskIo io) =>
+            hosts.GetDisks(host).FirstOrDefault(disk => disk.Id == io.Id) is { Path: not null } listed
+            && (
+                listed.CreatedAt > before.ToWallClock(io.Damage!.ReportedAt)
+                || before.LastHostChunks?.GetDisks(host).Any(disk => (disk.Id, disk.Path) == (io.Id, listed.Path))
+                    is false
+            );
+    }
 }

@@ -60,6 +60,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                     {
                         IsReadonly = disk.Readonly,
                         Size = disk.Size ?? 0,
+                        CreatedAt = disk.CreatedAt,
                     }
                 ),
             };

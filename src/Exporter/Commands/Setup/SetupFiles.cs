@@ -63,7 +63,14 @@ internal sealed record SetupFiles(
             ]
             :
             [
-                ("exporter.yaml", Join([.. RenderCluster(), "rules: { profile: compact }"])),
+                (
+                    "exporter.yaml",
+                    Join([
+                        .. RenderCluster(),
+                        "rules: { profile: compact }",
+                        $"links: {{ exporter: {ExporterAddress.DefaultUrl} }} # commands such as status ask it",
+                    ])
+                ),
                 ("scrape-job.yaml", ScrapeJob),
                 (RulesFile, RuleProfile.Compact.ReadRules()),
                 .. DashboardsCommand

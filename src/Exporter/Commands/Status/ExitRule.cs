@@ -62,11 +62,11 @@ internal readonly record struct ExitRule(
         }
         // With --without-*, only pages count: a ticket is no reason to block the removal.
         var worst = report.Counts.GetWorst(onlyFiring: OnlyNow && report.Impact is null);
-        return worst >= (report.Impact is null ? FailOn : Severity.Page)
-            ? worst == Severity.Page
-                ? ClusterState.Page
-                : ClusterState.Ticket
-            : ClusterState.Healthy;
+        if (worst >= (report.Impact is null ? FailOn : Severity.Page))
+        {
+            return worst == Severity.Page ? ClusterState.Page : ClusterState.Ticket;
+        }
+        return report is StatusReport { Unread: not null } ? ClusterState.Unknown : ClusterState.Healthy;
     }
 
     /// <summary>The numeric values are the exit codes of Nagios plugins.</summary>

@@ -95,10 +95,12 @@ internal sealed class StatusPoll(
         // Restore the repair progress of the previous --watch round: a rate needs several polls.
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
         collector.State.Apply(before => before with { Disks = before.Disks with { Progress = progress } });
+        List<string> unread = [];
         // These reads run after /stat, so that they can go to the leader first.
         foreach (var reads in new ReadSchedule(collector, config).GetOneOffReads())
         {
-            await Task.WhenAll(reads.Select(read => RunGuardedAsync(read, deadline.Token, ct)));
+            var finished = await Task.WhenAll(reads.Select(read => ReadInTimeAsync(read.ReadAsync)));
+            unread.AddRange(reads.Where((_, index) => !finished[index]).Select(read => read.Name));
         }
 
         _progress[cluster.Name] = collector.State.Snapshot.Disks.Progress;
@@ -147,8 +149,21 @@ internal sealed class StatusPoll(
         {
             report = await ScanAsync(collector, report, ct);
         }
+        if (DescribeUnknownAllocatable(analysis.Snapshot) is not null)
+        {
+            unread.Add("volumes");
+        }
+        report = unread.Count > 0 ? report.WithUnread([.. unread.Distinct()]) : report;
         var alerts = ClusterRuleEvaluator.EvaluateOnce(_rules, report.Analysis);
         return report with { Status = report.Status with { Evaluated = alerts } };
+
+        // A read that fails at once, as on a version without its endpoint, is reported by the analysis.
+        async Task<bool> ReadInTimeAsync(Func<CancellationToken, Task<bool>> read)
+        {
+            var (began, hasSucceeded) = (time.GetTimestamp(), false);
+            return await RunGuardedAsync(async stop => hasSucceeded = await read(stop), deadline.Token, ct)
+                && (hasSucceeded || time.GetElapsedTime(began) < config.Timeout / 2);
+        }
 
         async Task<ClusterAnalysis> PollAgainAsync(CancellationToken stop)
         {
@@ -184,9 +199,9 @@ internal sealed class StatusPoll(
         };
     }
 
-    /// <summary>Runs a read and ignores a missed deadline. Any other exception is a bug, which is logged so that the
-    /// other reads continue.</summary>
-    private async Task RunGuardedAsync(
+    /// <summary>Runs a read, and returns whether it finished before the deadline. Any other exception is a bug, which
+    /// is logged so that the other reads continue.</summary>
+    private async Task<bool> RunGuardedAsync(
         Func<CancellationToken, Task> work,
         CancellationToken deadline,
         CancellationToken ct
@@ -195,6 +210,7 @@ internal sealed class StatusPoll(
         try
         {
             await work(deadline);
+            return true;
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
@@ -204,5 +220,6 @@ internal sealed class StatusPoll(
         {
             log.Error(e, "a poll failed because of a bug in this program; please report it");
         }
+        return false;
     }
 }

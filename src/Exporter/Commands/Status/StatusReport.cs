@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
@@ -22,6 +23,9 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     public RemovalImpact? Impact { get; init; }
 
     public bool IsImpactUnknown { get; init; }
+
+    /// <summary>Says which reads missed their deadline; null if all finished.</summary>
+    public string? Unread { get; private init; }
 
     /// <summary>The alerts from a running exporter; null if none was queried.</summary>
     public ExporterAlerts? Alerts { get; init; }
@@ -49,6 +53,15 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
         get
         {
             var polled = Status.Verdict;
+            if (
+                Unread is not null
+                && polled.Kind != VerdictKind.Unknown
+                && Status.Incidents.IsEmpty
+                && Counts.Pages == 0
+            )
+            {
+                return new(VerdictKind.Unknown, $"cannot tell, {Unread}");
+            }
             var now =
                 polled.Kind != VerdictKind.Healthy ? polled
                 : IsPageFiring is true ? new(VerdictKind.Findings, "not healthy, the exporter has a page")
@@ -64,6 +77,20 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
                         + $"now {now.Text}"
                 );
         }
+    }
+
+    /// <summary>Withdraws the all-clear for writes, unless real ones were seen to succeed.</summary>
+    public StatusReport WithUnread(List<string> reads)
+    {
+        var (clients, unread) = (Analysis.Clients, $"{string.Join(", ", reads)} could not be read in time");
+        var isAssumed =
+            clients is { Writes: { Answer: ClientCan.Yes, Obstacle: null }, Requests.Writes.IsFresh: false };
+        return this with
+        {
+            Status = isAssumed ? new(new ClusterAnalysis(clients with { Writes = null })) : Status,
+            Unread = unread,
+            Notes = Notes.Add($"{unread}; ask a running exporter with --exporter=URL, or raise the timeout"),
+        };
     }
 
     public ReportDocument CreateDocument(bool watched) =>

@@ -69,7 +69,7 @@ internal static class AlertChanges
 
     private static Dictionary<(string Name, string Key), Alert> GetLogged(AlertList? alerts) =>
         (alerts?.Alerts ?? [])
-            .Where(alert => !(alerts!.Profile == RuleProfile.Compact && alert.PageKey is not null)) // logged as a page
+            .Where(alert => !(alerts!.Profile == RuleProfile.Compact && alert is { IsPage: true, PageKey: not null })) // logged as a page
             .Where(alert => alert.IsFiring || !LoggedWhenFiring.Contains(alert.Name))
             .ToDictionary(alert => (alert.Name, alert.Key));
 }

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
@@ -69,25 +70,30 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             }
             (_observedAt, _isRestarted) = (now, false);
             var (begun, since) = (isObserved ? minutes : 0, _gap?.To ?? DateTimeOffset.MinValue);
+            var clients = analysis.Clients;
+            var (writes, reads) = clients.MayBeReplacingPods ? clients.Assumed : (clients.Writes, clients.Reads);
             ImmutableArray<ClusterChange> changes = [];
-            if (_writes.Observe(analysis.Clients.Writes, snapshot, begun, since, now))
+            if (_writes.Observe(writes, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Clients.Writes!, "writes", UiMessages.ClientWrites));
+                changes = changes.Add(Describe(writes!, "writes", UiMessages.ClientWrites));
             }
-            if (_reads.Observe(analysis.Clients.Reads, snapshot, begun, since, now))
+            if (_reads.Observe(reads, snapshot, begun, since, now))
             {
-                changes = changes.Add(Describe(analysis.Clients.Reads!, "reads", UiMessages.ClientReads));
+                changes = changes.Add(Describe(reads!, "reads", UiMessages.ClientReads));
             }
             return changes;
         }
     }
 
     /// <summary>Opens, updates and closes incidents. Called after each evaluation of the alert rules.</summary>
-    public void Record(ClusterAnalysis analysis, ImmutableArray<Alert> alerts, ClusterHistory history)
+    public void Record(ClusterAnalysis analysis, AlertList alerts, ClusterHistory history)
     {
         lock (_lock)
         {
-            if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && analysis.FoundIncidents.IsEmpty))
+            var found = analysis.FoundIncidents.RemoveAll(incident =>
+                analysis.Clients.MayBeReplacingPods && incident.Explains(ConditionKind.AccessUnresponsive.No)
+            );
+            if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && found.IsEmpty))
             {
                 // Failures that are still in the window may be the beginning of an incident.
                 var requests = analysis.Clients.Requests;
@@ -100,25 +106,29 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
                     );
                 return;
             }
-            var present = analysis.FoundIncidents.ToLookup(incident =>
+            var present = found.ToLookup(incident =>
                 Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis.Snapshot, now)
             );
             _open.ForEach(open => open.Update([.. present[open]], now));
             var current = _open.MaxBy(open => (open.IsUrgent, open.ChangedAt))!;
-            current.AddFailures(GetRecent(_writes), GetRecent(_reads));
+            // Failed requests belong to an outage that has just ended, not to a milder fault that follows it.
+            var outage = _open.MaxBy(open =>
+                (open.IsUrgent, open.Record.Impact <= Impact.ClientsSoon, open.ChangedAt)
+            )!;
+            outage.AddFailures(GetRecent(_writes), GetRecent(_reads));
             if (!analysis.Clients.Requests.Measured.IsEmpty)
             {
                 var (before, total) = (_counted, _counted = analysis.Clients.Requests.Total);
-                current.AddFailedRequests(
+                outage.AddFailedRequests(
                     Math.Max(0, total.Writes.Since(before.Writes).Failed),
                     Math.Max(0, total.Reads.Since(before.Reads).Failed)
                 );
             }
-            foreach (var page in analysis.Paging.Open)
+            foreach (var page in analysis.Paging.Open.Where(alerts.Delivers))
             {
                 (Find(page.Cause) ?? current).AddAlert($"{page.Key.Kind}", analysis.Snapshot.ToWallClock(page.Since));
             }
-            foreach (var alert in alerts.Where(alert => alert.FiredAt is not null))
+            foreach (var alert in alerts.Alerts.Where(alert => alert.FiredAt is not null))
             {
                 (Find(alert.Link(analysis).Incident?.Cause) ?? current).AddAlert(alert.Name, alert.FiredAt!.Value);
             }

@@ -87,7 +87,11 @@ internal sealed record SavedFaults(
                     .Union(snapshot.ReachedEarlier),
             ],
             memory.MemberFault is { } fault ? fault with { LastSeen = snapshot.ToWallClock(fault.LastSeen) } : null,
-            SavedRequests.From(memory.Requests, snapshot.WallClockOffset),
+            // Explained failures must not page after a restart either.
+            SavedRequests.From(
+                new(memory.Requests.Samples.RemoveAll(sample => sample.At <= memory.Paging.ExplainedUntil)),
+                snapshot.WallClockOffset
+            ),
             now.AddTicks(-(now.Ticks % SavedAtStep.Ticks))
         );
     }

@@ -24,12 +24,11 @@ internal static class IncidentView
         };
 
     /// <summary>Renders the incident's open page, or when it will page. Delivery is not known here.</summary>
-    public static Markup? DescribePage(ClusterStatus status, Incident incident, ImmutableArray<Alert> explained)
+    public static Markup? DescribePage(ClusterStatus status, Incident incident)
     {
-        var pages = explained.Where(alert => alert.IsPage).ToList();
-        return status.Analysis.Paging.Open.FirstOrDefault(open => open.Cause == incident.Cause)
-                is { Key.Kind: var name, Since: var since }
-                ? Markup.Join([" ", UiMessages.Paged($"{name}", TimeText.At(status.Snapshot.ToWallClock(since)))])
+        var pages = status.GetPages(incident).ToList();
+        return pages.Find(alert => alert.IsFiring) is { FiredAt: { } since } open
+                ? Markup.Join([" ", UiMessages.Paged(open.Name, TimeText.At(since))])
             : pages.MinBy(alert => alert.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
             && !status.Analysis.Diagnosis.Holds(ConditionKind.ClientsCannotWrite)

@@ -69,7 +69,7 @@ internal static class MemberReports
         var safe = analysis.Raft.SafeToRestart[analysis.Snapshot.Members.IndexOf(member)];
         var isRemoved = analysis.Raft.GetHealth(member).Raft == RaftStanding.Removed;
         return isRemoved ? ReportCell.From(UiMessages.RemovedStopIt, isOdd: true)
-            : safe == false && member.NeedsStart ? ReportCell.From(UiMessages.StartIt)
+            : safe == false && member.Outcome == Clustermgr.Client.Outcome.Refused ? ReportCell.From(UiMessages.StartIt)
             : ReportCell.YesNo(safe);
     }
 

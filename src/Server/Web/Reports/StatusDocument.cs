@@ -155,6 +155,11 @@ internal static class StatusDocument
                 alert switch
                 {
                     { FiresAt: not null } => "pending",
+                    // One poll cannot show whether the fault has lasted for its delay.
+                    { Severity: Severity.Page } when status.Evaluated!.IsOneOffCheck => new ReportCell(
+                        "may page",
+                        TextStyle.Page
+                    ),
                     { Severity: Severity.Page } => new ReportCell("PAGE", TextStyle.Page),
                     _ => new ReportCell("ticket", TextStyle.Ticket),
                 },

@@ -211,6 +211,10 @@ internal static class IncidentSteps
             case ["empty", .. var disks]:
                 Array.ForEach(disks, disk => cluster.SetDiskUse((uint)Integer(disk), 0));
                 break;
+            case ["unregister", var url]:
+                var index = cluster.State.Services.FindIndex(service => service.Host == url);
+                cluster.State.Services[index] = cluster.State.Services[index] with { IsRegistered = false };
+                break;
             case ["replace", var disk]:
                 cluster.ReplaceDisk((uint)Integer(disk));
                 break;
