@@ -93,8 +93,12 @@ public static class MemberActions
     public static void Isolate(this SimulatedCluster cluster, ulong member) =>
         cluster.UpdateLinks(member, m => m.IsolatedAt ??= cluster.State.Now);
 
+    /// <summary>Partitions the member from the whole cluster, so that it turns no client away.</summary>
+    public static void Unplug(this SimulatedCluster cluster, ulong member) =>
+        cluster.UpdateLinks(member, m => (m.IsolatedAt, m.IsUnplugged) = (m.IsolatedAt ?? cluster.State.Now, true));
+
     public static void Heal(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateLinks(member, m => (m.IsolatedAt, m.ApartFrom) = (null, null));
+        cluster.UpdateLinks(member, m => (m.IsolatedAt, m.ApartFrom, m.IsUnplugged) = (null, null, false));
 
     /// <summary>Cuts the link between two members, until the first is healed. Both still reach the others.</summary>
     public static void Separate(this SimulatedCluster cluster, ulong member, ulong other) =>

@@ -319,7 +319,7 @@ internal sealed class SimulatedAccess(SimulationState state)
     /// too.</summary>
     private bool HasSpace()
     {
-        var running = state.Raft.Members.FindAll(member => member is { Listening: true, Hung: false });
+        var running = state.Raft.Members.FindAll(member => member is { Listening: true, Hung: false, IsUnplugged: false });
         if (running.Count == 0)
         {
             return false;

@@ -56,6 +56,9 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
 
     /// <summary>When the member was partitioned from the other members; null while it is connected.</summary>
     public DateTimeOffset? IsolatedAt { get; set; }
+
+    /// <summary>Whether the partition hides the member from blobnodes and access services too.</summary>
+    public bool IsUnplugged { get; set; }
     public DateTimeOffset StartedAt { get; set; }
 
     public Role Role { get; set; }

@@ -202,7 +202,7 @@ public sealed class FailingClientsTests
     [InlineData(14, "0:30 kill 3; 12:00 kill 2", "This page is held")]
     [InlineData(
         5,
-        "1:00 process ACCESS stranded z0; 1:00 process ACCESS stranded z1; 4:00 process ACCESS none z0",
+        "1:00 process ACCESS stranded z0; 3:00 process ACCESS none z0",
         "10.4.0.1"
     )]
     public void APageWhoseFaultIsNotSeenSaysWhenItWasAndGivesNoOldOrForeignDetail(
@@ -362,7 +362,7 @@ public sealed class FailingClientsTests
     }
 
     [Theory]
-    [InlineData("0:10 io 40 corrupt; 2:00 process ACCESS overloaded z1", "SomeClientsFail")]
+    [InlineData("0:10 io 40 corrupt; 2:00 process ACCESS stranded z1", "SomeClientsFail")]
     [InlineData("0:10 use z0 1; 4:00 process ACCESS stranded", "OutOfSpace AllClientsFail")]
     public void AFaultThatCannotExplainFailingRequestsDoesNotHideThem(string steps, string pages) =>
         Assert.Equal(pages, string.Join(' ', Play(6, steps).GetSentPages(Matrix.Compact).Select(page => page.Alert)));

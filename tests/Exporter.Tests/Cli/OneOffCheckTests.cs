@@ -93,7 +93,7 @@ public sealed class OneOffCheckTests
     [Theory]
     [InlineData(false, 8, ExitCodes.Findings, "suspect")]
     [InlineData(true, 8, ExitCodes.Done, "healthy")]
-    [InlineData(true, 300, ExitCodes.Findings, "PAGE")]
+    [InlineData(true, 300, ExitCodes.Findings, "may page")]
     public void AStalledDiskIsAPageOnlyOnceItIsHung(bool failsOnPages, int stallSeconds, int code, string word)
     {
         var rule = new ExitRule(failsOnPages ? Severity.Page : Severity.Ticket);
@@ -109,8 +109,8 @@ public sealed class OneOffCheckTests
 
         var output = StatusText.Format(reports, TerminalFormat.Pipe);
         Assert.Equal(
-            (code, word == "PAGE"),
-            (rule.GetCode(reports[0]), output.Contains("PAGE", StringComparison.Ordinal))
+            (code, word == "may page"),
+            (rule.GetCode(reports[0]), output.Contains("may page", StringComparison.Ordinal))
         );
         Assert.Contains(word, output, StringComparison.Ordinal);
     }

@@ -163,8 +163,8 @@ public sealed class StatusPollTests
     }
 
     [Theory]
-    [InlineData("kill 2 3", true)]
-    [InlineData("hang 2 3", false)]
+    [InlineData("kill 2", true)]
+    [InlineData("hang 2", false)]
     public void OnlyAStoppedMemberIsToBeStarted(string fault, bool isStopped)
     {
         using var cluster = _fixture.Simulated();

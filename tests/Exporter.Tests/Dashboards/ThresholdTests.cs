@@ -37,7 +37,7 @@ public sealed class ThresholdTests
             ),
             new("Space left at this rate", 1_209_600, "WritableSpaceRunway", "< 14 * 86400"),
             new("Lag of each peer", 1000, "PeerLagging", "> 1000") { Continuous = true },
-            new("Writable share", 0.05, "WritableSpaceCritical", "ratio < 0.05"),
+            new("Writable share", 0.05, "WritableSpaceCritical", "ratio) < 0.05"),
             new("Writable share", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
             new("Free chunks by IDC", 0.1, "IdcBottleneck", "ratio < 0.1"),
             new("Disks by IDC/expired", 0.1, "ExpiredSurge", ">= 0.1"),
@@ -63,7 +63,7 @@ public sealed class ThresholdTests
                 "voters that follow - majority <= 0"
             ),
             new("Clusters/broken disks", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
-            new("Clusters/writable", 0.05, "WritableSpaceCritical", "ratio < 0.05"),
+            new("Clusters/writable", 0.05, "WritableSpaceCritical", "ratio) < 0.05"),
             new("Clusters/writable", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
             new(
                 "Clusters/space lasts",
@@ -138,8 +138,8 @@ public sealed class ThresholdTests
     [Fact]
     public void ThresholdCheckDetectsAValueThatDiffersFromTheRule()
     {
-        Assert.False(new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio < 0.06").IsInRule());
-        Assert.NotEqual(0.06, new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio < 0.05").ByRule());
+        Assert.False(new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio) < 0.06").IsInRule());
+        Assert.NotEqual(0.06, new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio) < 0.05").ByRule());
         Assert.Equal(1, new DrawnThreshold("", 1, "ServiceOffline", "> 0").ByRule());
         Assert.Equal("yellow", new DrawnThreshold("", 1, "ServiceOffline", "> 0").Colour);
     }

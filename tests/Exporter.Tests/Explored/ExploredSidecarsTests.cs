@@ -201,7 +201,8 @@ public sealed class ExploredSidecarsTests
             {
                 "QuorumDown" => away.Count * 2 > _nodes.Length,
                 "MemberFault" => away.Exists(node => page.Labels.Contains($"10.0.0.{node}:", StringComparison.Ordinal)),
-                // A member that is away can fail clients, whose page follows after ten minutes.
+                // A member that is away can fail requests. A page that only infers this follows after ten minutes.
+                _ when away.Count > 0 && page.Labels.EndsWith("subject=requests", StringComparison.Ordinal) => true,
                 _ when isAboutImpact && current.Exists(fault => fault.RemovesMembers && at - fault.From > 600) => true,
                 _ => current.Exists(fault => fault.Kind == page.Name),
             };

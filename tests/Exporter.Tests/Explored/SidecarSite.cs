@@ -127,9 +127,12 @@ internal sealed class SidecarSite : IDisposable
             case "no-alerting":
                 _running[node].StopSending(Configure(node, "right"));
                 break;
-            // The host loses the other members; or the whole cluster; or Alertmanager too.
-            case "cut" or "alone" or "dark":
+            case "cut":
                 _cluster.Isolate((ulong)node);
+                break;
+            // The host loses the whole cluster; in the dark, Alertmanager too.
+            case "alone" or "dark":
+                _cluster.Unplug((ulong)node);
                 _networkFaults[node] = fault;
                 break;
             case "no-alertmanager" or "no-blobnodes":

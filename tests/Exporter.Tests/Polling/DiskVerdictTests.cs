@@ -162,10 +162,10 @@ public sealed class DiskVerdictTests : SimulatedPolling
         Play("io 5 none", seconds: 90);
         Assert.Empty(Analysis.Paging.Open);
 
-        Play("disk 5 broken", seconds: 40);
+        Play("disk 5 broken", seconds: 90);
         Assert.Equal(PageKind.DiskBroken, Assert.Single(Analysis.Paging.Open).Key.Kind);
 
-        Play("disk 5 repaired", seconds: 90);
+        Play("disk 5 repaired", seconds: 70);
         var text = Documents.PageText.Create(Assert.Single(Analysis.Paging.Open), Analysis.Snapshot);
         Assert.StartsWith("The data is repaired. Replace", text.Advice, StringComparison.Ordinal);
     }

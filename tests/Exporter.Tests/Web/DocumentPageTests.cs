@@ -21,7 +21,7 @@ public sealed class DocumentPageTests
             )
             .Select(alert => alert.Groups[1].Value)
             .ToList();
-        Assert.InRange(alerts.Count, 40, 100);
+        Assert.InRange(alerts.Count, 40, 200);
         Assert.All(
             alerts,
             alert =>

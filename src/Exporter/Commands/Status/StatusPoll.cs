@@ -96,11 +96,17 @@ internal sealed class StatusPoll(
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
         collector.State.Apply(before => before with { Disks = before.Disks with { Progress = progress } });
         List<string> unread = [];
+ var readsBegan = time.GetTimestamp();
         // These reads run after /stat, so that they can go to the leader first.
         foreach (var reads in new ReadSchedule(collector, config).GetOneOffReads())
         {
             var finished = await Task.WhenAll(reads.Select(read => ReadInTimeAsync(read.ReadAsync)));
             unread.AddRange(reads.Where((_, index) => !finished[index]).Select(read => read.Name));
+        }
+
+        if (time.GetElapsedTime(readsBegan) >= config.Timeout && collector.State.Snapshot.Switches.Any(entry => entry.Reading is null))
+        {
+            unread.Add("switches");
         }
 
         _progress[cluster.Name] = collector.State.Snapshot.Disks.Progress;
@@ -153,7 +159,8 @@ internal sealed class StatusPoll(
         {
             unread.Add("volumes");
         }
-        report = unread.Count > 0 ? report.WithUnread([.. unread.Distinct()]) : report;
+        // Without a leader, more time would not help, and the report already says what is missing.
+if (unread.Count > 0 && analysis.Raft.Leader is not null) { report = report.WithUnread([.. unread.Distinct()]); }
         var alerts = ClusterRuleEvaluator.EvaluateOnce(_rules, report.Analysis);
         return report with { Status = report.Status with { Evaluated = alerts } };
 

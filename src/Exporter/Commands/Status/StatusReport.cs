@@ -57,7 +57,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
                 Unread is not null
                 && polled.Kind != VerdictKind.Unknown
                 && Status.Incidents.IsEmpty
-                && Counts.Pages == 0
+                && Counts == default
             )
             {
                 return new(VerdictKind.Unknown, $"cannot tell, {Unread}");

@@ -198,7 +198,7 @@ public sealed class RulesCommandTests
         Assert.Equal(("45s", "1m"), Times(rules, "NoLeader"));
         Assert.Equal(("10s", "30s"), Times(rules, "QuorumLost")); // as shipped
         var space = Alert(rules, "WritableSpaceCritical").Text("expr");
-        Assert.Contains("clustermgr_space_writable:ratio < 0.1 # threshold: share\n", space, StringComparison.Ordinal);
+        Assert.Contains("clustermgr_space_writable:ratio) < 0.1 # threshold: share\n", space, StringComparison.Ordinal);
         Assert.Contains("< 3 # threshold: days", space, StringComparison.Ordinal);
         Assert.Equal("critical", Severity(rules, "DiskBroken"));
         Assert.Equal("info", Severity(rules, "TaskSwitchOff"));
