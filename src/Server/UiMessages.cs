@@ -183,7 +183,7 @@ internal static class UiMessages
     public static Message MemberUp(ulong? node) => Of($"member up as node {node}");
 
     public static Message MemberUpAgain(ulong? node, string time, string outcome) =>
-        Of($"member up again as node {node} after {time} ({outcome})");
+        Of($"member up again as node {node}; it was down for {time} (last error: {outcome})");
 
     public static Message MemberStillDown(string? time, string reason) =>
         Of($"member still down after {time}, now {reason}");

@@ -5,7 +5,7 @@ public sealed partial class HelpTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task HelpOfEveryCommandHasAnExampleForEveryFlag()
+    public async Task HelpOfEveryCommandFitsAPipeAndGivesNoEmptyExample()
     {
         var toAsk = new Queue<string[]>([
             [],
@@ -19,19 +19,13 @@ public sealed partial class HelpTests
             Assert.Equal((0, ""), (exit, error));
             foreach (var line in output.Split('\n'))
             {
+                Assert.True(line.Length <= 100, $"too long: {line}");
+                Assert.DoesNotMatch(@"Example: --[\w.-]+$", line);
                 if (Subcommand().Match(line) is { Success: true } command)
                 {
                     toAsk.Enqueue([.. verb, command.Groups[1].Value]);
                 }
-                if (Flag().Match(line) is not { Success: true } flag || flag.Groups[1].Value is "--help" or "--version")
-                {
-                    continue;
-                }
-                flags++;
-                Assert.True(
-                    Regex.IsMatch(line, $@"Example: .*{Regex.Escape(flag.Groups[1].Value)}(=|\s|$)"),
-                    $"{string.Join(' ', verb)}: no example in: {line}"
-                );
+                flags += Flag().Count(line);
             }
             verbs.Add(string.Join(' ', verb));
         }

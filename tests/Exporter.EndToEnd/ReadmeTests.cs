@@ -17,7 +17,7 @@ public sealed class ReadmeTests
             .Where(line => line.Length > 0)
             .ToList();
 
-        Assert.Contains("dotnet run -c Release --project src/Exporter -- demo", block);
+        Assert.Contains("dotnet run -c Release --project src/Exporter -- demo --rules.profile=compact", block);
         Assert.Contains("tests/run-all.sh", block);
         Assert.True(
             (

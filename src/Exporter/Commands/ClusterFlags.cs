@@ -23,7 +23,7 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
 
     private readonly Option<string> _cluster = Flag.Text(
         "--cluster=NAME",
-        $"Name of one cluster{(takesSeveral ? "; may be repeated (default: all clusters)" : " (default: the only one)")}. Example: --cluster=prod-z0"
+        $"Name of one cluster{(takesSeveral ? "; may be repeated (default: all clusters)" : " (default: the only one)")}."
     );
 
     public ImmutableArray<Option> All => [.. _source.All, _cluster];

@@ -23,14 +23,14 @@ internal sealed class ExporterFlags(
 
     private readonly Option<string> _authority = Flag.Text(
         $"--{server}.ca-file=FILE",
-        $"PEM file with its CA certificate (default: the system's). Example: --{server}.ca-file=ca.pem"
+        $"PEM file with its CA certificate (default: the system's)."
     );
 
     private readonly LoginFlags _login = new(server, namesToken: server != "exporter");
 
     private readonly Option<string> _tenant = Flag.Text(
         $"--{server}.org-id=TENANT",
-        $"Tenant of Mimir or Cortex, sent as {ExporterAddress.TenantHeader}. Example: --{server}.org-id=storage"
+        $"Tenant of Mimir or Cortex, sent as {ExporterAddress.TenantHeader}."
     );
 
     public ImmutableArray<Option> All =>

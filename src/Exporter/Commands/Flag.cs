@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Commands;
 
-/// <summary>Creates flags from a name with a placeholder, such as --cluster=NAME, and a description that ends with an
-/// example.</summary>
+/// <summary>Creates flags from a name with a placeholder, such as --cluster=NAME, and a description. That ends with
+/// an example if the form of the value is not obvious.</summary>
 internal static class Flag
 {
     public static Option<string> Text(string flag, string description) =>
@@ -14,9 +14,7 @@ internal static class Flag
     public static WordOption Word(string flag, string description, string[] words) =>
         Describe(new WordOption(GetName(flag), words) { CompletionSources = { words } }, flag, description);
 
-    /// <summary>Creates a boolean flag, and appends the flag's name to the description as its example.</summary>
-    public static Option<bool> Switch(string name, string description) =>
-        new(name) { Description = $"{description}. Example: {name}" };
+    public static Option<bool> Switch(string name, string description) => new(name) { Description = $"{description}." };
 
     public static Argument<string> OptionalArgument(string name, string description) =>
         new(name) { Arity = ArgumentArity.ZeroOrOne, Description = description };

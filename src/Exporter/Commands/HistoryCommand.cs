@@ -17,10 +17,7 @@ internal static class HistoryCommand
             "ID",
             "Incident to print as a Markdown timeline, by its id or the first digits; without one, all are listed. Example: 3fa85f64"
         );
-        var cluster = Flag.Text(
-            "--cluster=NAME",
-            "Only incidents of this cluster (default: all). Example: --cluster=prod-z0"
-        );
+        var cluster = Flag.Text("--cluster=NAME", "Only incidents of this cluster (default: all).");
         var since = Flag.Text(
             "--since=DURATION",
             "How far back to list, up to 30d (default: 7d). Example: --since=12h"

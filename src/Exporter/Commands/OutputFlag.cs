@@ -4,11 +4,7 @@ internal static class OutputFlag
 {
     public static WordOption Create()
     {
-        var output = Flag.Word(
-            "--output=FORMAT",
-            "Output format: table or json (default: table). Example: --output=json",
-            ["table", "json"]
-        );
+        var output = Flag.Word("--output=FORMAT", "Output format: table or json (default: table).", ["table", "json"]);
         output.Aliases.Add("-o");
         return output;
     }

@@ -18,7 +18,7 @@ internal static partial class RunbookCommand
         name.CompletionSources.Add(_ => entries.Value.Keys.Select(GetName));
         var language = Flag.Word(
             "--lang=LANGUAGE",
-            "en, or zh: Chinese, for the alerts that page (default: en). Example: --lang=zh",
+            "en, or zh: Chinese, for the alerts that page (default: en).",
             ["en", "zh"]
         );
         var clusters = new ClusterFlags();

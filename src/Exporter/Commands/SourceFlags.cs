@@ -11,19 +11,19 @@ internal sealed class SourceFlags
 
     private readonly Option<string> _configFile = Flag.Text(
         "--config.file=FILE",
-        $"YAML file with all clusters (default: {DefaultFile}, if it exists). Example: --config.file=exporter.yaml"
+        $"YAML file with all clusters (default: {DefaultFile}, if it exists)."
     );
 
     private readonly Option<string> _rules = Flag.Text(
         "--rules.file=FILE",
         "Rules file that your Prometheus loads. The exporter evaluates the same rules for its web pages and for "
-            + "the alerts that it sends (default: the built-in rules). Example: --rules.file=clustermgr.rules.yaml"
+            + "the alerts that it sends (default: the built-in rules)."
     );
 
     private readonly Option<string> _profile = Flag.Word(
         "--rules.profile=NAME",
         "Which built-in alert rules to use: compact (recommended) or classic. It overrides rules.profile "
-            + "in the configuration (default: classic). Example: --rules.profile=compact",
+            + "in the configuration (default: classic).",
         ["classic", "compact"]
     );
 
@@ -113,7 +113,7 @@ internal sealed class SourceFlags
             _configFile.Hidden = _rules.Hidden = false;
             _configFile.Description =
                 "Configuration of your exporter: the alerts have its rules, severities, labels and links, and Alertmanager is "
-                + "called with its login (default: as shipped). Example: --config.file=exporter.yaml";
+                + "called with its login (default: as shipped).";
         }
     }
 

@@ -319,7 +319,9 @@ internal sealed class SimulatedAccess(SimulationState state)
     /// too.</summary>
     private bool HasSpace()
     {
-        var running = state.Raft.Members.FindAll(member => member is { Listening: true, Hung: false, IsUnplugged: false });
+        var running = state.Raft.Members.FindAll(member =>
+            member is { Listening: true, Hung: false, IsUnplugged: false }
+        );
         if (running.Count == 0)
         {
             return false;

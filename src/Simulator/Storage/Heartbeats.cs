@@ -114,7 +114,9 @@ internal sealed class Heartbeats(SimulationState state)
 
     private Member? Choose(string sender, DateTimeOffset heartbeat)
     {
-        var candidates = state.Raft.Members.FindAll(member => member is { Listed: true, Listening: true, IsUnplugged: false });
+        var candidates = state.Raft.Members.FindAll(member =>
+            member is { Listed: true, Listening: true, IsUnplugged: false }
+        );
         var choice = state.CreateRandom(
             ChoiceStream,
             (ulong)(heartbeat.Ticks / TimeSpan.TicksPerSecond * 1_000_003) + (ulong)GetNumber(sender)

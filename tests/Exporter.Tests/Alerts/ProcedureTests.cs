@@ -6,7 +6,7 @@ public sealed class ProcedureTests
     [Theory]
     [InlineData(
         "1:00 host 1 off; 3:00 disk 1 broken; 3:00 disk 2 broken; 4:00 disk 1 repaired; 4:00 disk 2 repaired; "
- + "4:00 empty 1; 4:00 empty 2; 5:00 unregister http://10.1.0.1:8889"
+            + "4:00 empty 1; 4:00 empty 2; 5:00 unregister http://10.1.0.1:8889"
     )]
     [InlineData("1:00 remove 3; 1:05 kill 3; 2:00 voter 4; 2:00 start 4; 3:00 exporters watch 1 2 4")]
     [InlineData("1:00 host 1 off; 5:00 host 1 on")]

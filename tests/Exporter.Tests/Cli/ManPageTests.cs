@@ -13,7 +13,7 @@ public sealed class ManPageTests
     [Fact]
     public void HelpListsEveryCommandWithASummarySentence()
     {
-        var help = HelpText.Generate(Root, columns: null);
+        var help = HelpText.Generate(Root, columns: 1000);
 
         Assert.All(
             Root.Tree.SelectMany(verb => verb.Commands),

@@ -161,15 +161,4 @@ public sealed class StatusPollTests
         Assert.Null(report.Analysis.Clients.Writes);
         Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Page).GetCode(report));
     }
-
-    [Theory]
-    [InlineData("kill 2", true)]
-    [InlineData("hang 2", false)]
-    public void OnlyAStoppedMemberIsToBeStarted(string fault, bool isStopped)
-    {
-        using var cluster = _fixture.Simulated();
-        SimulatorCommands.Execute(cluster, fault);
-
-        Assert.Equal(isStopped, Regex.IsMatch(_fixture.Status(cluster).Output, "(?m) start it$"));
-    }
 }

@@ -367,12 +367,14 @@ public sealed class ServeFlagsTests
     }
 
     [Fact]
-    public void TheHelpOfEveryFlagHasAnExample()
+    public void TheHelpOfEveryAddressAndDurationHasAnExample()
     {
         var shown = new ServeFlags().All.Where(option => !option.Hidden).ToList();
         Assert.Equal(34, shown.Count);
-        Assert.All(shown, option => Assert.Contains($"Example: ", option.Description, StringComparison.Ordinal));
-        Assert.All(shown, option => Assert.Contains(option.Name, option.Description, StringComparison.Ordinal));
+        Assert.All(
+            shown.Where(option => option.HelpName is "URL" or "ADDRESS" or "DURATION"),
+            option => Assert.Contains($"Example: {option.Name}=", option.Description, StringComparison.Ordinal)
+        );
     }
 }
 

@@ -376,7 +376,8 @@ public sealed class PeerDiscoveryTests : IDisposable
             return test._intercept(url) is { } answer ? Task.FromResult(answer)
                 : url.Port != 19998 ? (url.Host == "10.0.0.3" ? _third : _members).SendAsync(request, ct)
                 : neighbour is null || url.Host != "10.0.0.3" ? throw new HttpRequestException("refused")
-: url.AbsolutePath == ExporterDocument.Path ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.NotFound))
+                : url.AbsolutePath == ExporterDocument.Path
+                    ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.NotFound))
                 : Task.FromResult(Show(neighbour.Find(url.Segments[^1])!.Publication));
         }
 

@@ -21,9 +21,18 @@ public sealed class SidecarClientTests
     [InlineData(401, "prod", "prod", SidecarState.WithoutVote)]
     public async Task OnlyASidecarOfTheSameClusterHasAVote(int status, string old, string edited, SidecarState state)
     {
-        using var peer = new StreamHandler(status, new MemoryStream(Encoding.UTF8.GetBytes(Report.Replace(old, edited))));
+        using var peer = new StreamHandler(
+            status,
+            new MemoryStream(Encoding.UTF8.GetBytes(Report.Replace(old, edited)))
+        );
 
-        var record = await new SidecarClient(new FakeTimeProvider()).ReadAsync(SidecarHandler.OwnUrl, "prod", new(2, "cm-2", "http://127.0.0.1:9998"), peer, TestContext.Current.CancellationToken);
+        var record = await new SidecarClient(new FakeTimeProvider()).ReadAsync(
+            SidecarHandler.OwnUrl,
+            "prod",
+            new(2, "cm-2", "http://127.0.0.1:9998"),
+            peer,
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(state, record?.State);
     }

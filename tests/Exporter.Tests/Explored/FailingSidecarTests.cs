@@ -9,19 +9,39 @@ public sealed class FailingSidecarTests
     /// <param name="pages">Each page in its order, with "." if it has ended.</param>
     [Theory]
     // A false page must have expired when the quorum is really lost.
-    [InlineData(9, "40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2", "QuorumDown. MemberFault QuorumDown", Traits = ["Run", "release"])]
+    [InlineData(
+        9,
+        "40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2",
+        "QuorumDown. MemberFault QuorumDown",
+        Traits = ["Run", "release"]
+    )]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
     [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "")]
     [InlineData(4, "40 sidecar 3 alone", "QuorumDown")]
     [InlineData(4, "40 apart 3 1", "MemberFault", Traits = ["Run", "release"])]
     [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     // The others must not keep resolving the page of a sidecar that they cannot ask.
-    [InlineData(9, "40 kill 2 3; 100 start 2 3; 260 sidecar 3 cut", "QuorumDown. QuorumDown", Traits = ["Run", "release"])]
+    [InlineData(
+        9,
+        "40 kill 2 3; 100 start 2 3; 260 sidecar 3 cut",
+        "QuorumDown. QuorumDown",
+        Traits = ["Run", "release"]
+    )]
     // The sidecar returns when the others have forgotten the page.
-    [InlineData(14, "40 io 5 hung; 170 sidecar 3 stop; 180 io 5 none; 720 sidecar 3 start", "DiskHung.", Traits = ["Run", "release"])]
+    [InlineData(
+        14,
+        "40 io 5 hung; 170 sidecar 3 stop; 180 io 5 none; 720 sidecar 3 start",
+        "DiskHung.",
+        Traits = ["Run", "release"]
+    )]
     [InlineData(14, "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start", "DiskBroken.")]
     [InlineData(5, "40 io 5 hung; 175 sidecar 3 no-alerting", "DiskHung")]
-    [InlineData(13, "40 io 5 hung; 170 sidecar 3 no-blobnodes; 190 io 5 none", "DiskHung.", Traits = ["Run", "release"])]
+    [InlineData(
+        13,
+        "40 io 5 hung; 170 sidecar 3 no-blobnodes; 190 io 5 none",
+        "DiskHung.",
+        Traits = ["Run", "release"]
+    )]
     public void OnlyTheRightPagesReachAlertmanager(int minutes, string steps, string pages)
     {
         using var site = new SidecarSite().Play(60 * minutes, steps);
@@ -43,7 +63,12 @@ public sealed class FailingSidecarTests
     }
 
     [Theory]
-    [InlineData("60 sidecar 1 stop; 90 sidecar 2 stop; 95 sidecar 2 start", "SidecarDown", "failed ok", Traits = ["Run", "release"])]
+    [InlineData(
+        "60 sidecar 1 stop; 90 sidecar 2 stop; 95 sidecar 2 start",
+        "SidecarDown",
+        "failed ok",
+        Traits = ["Run", "release"]
+    )]
     [InlineData("60 sidecar 1 no-alertmanager", "SidecarDown", "failed ok")]
     [InlineData("0 sidecar 1 stop", "", "warning ok", Traits = ["Run", "release"])]
     public void ASidecarThatHasStoppedWorkingRaisesOneTicketAndFailsDoctor(string steps, string ticket, string checks)

@@ -19,7 +19,7 @@ public sealed class ClusterChangesTests
             DescribeChanges(hung, hung.Fails(2, Outcome.Timeout, at: 80))
         );
         Assert.Equal(
-            ["member c: member up again as node 3 after 15s (refused)"],
+            ["member c: member up again as node 3; it was down for 15s (last error: refused)"],
             DescribeChanges(down, down.Says(2, Follower(3, 5, 1), at: 80))
         );
     }

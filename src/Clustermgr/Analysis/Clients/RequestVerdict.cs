@@ -75,8 +75,8 @@ public sealed record RequestVerdict
                 .ToList();
             var rest = worstFirst[Take(worstFirst, BurstSeconds).Count..];
             // A reading that took longer than a burst to fill shows low traffic, so its failures always count.
-var slow = worstFirst.Where(reading => (reading.To - reading.From).TotalSeconds > BurstSeconds);
-return rest.Union(slow).Sum(reading => reading.Count.Failed) >= RequestCount.MinFailures
+            var slow = worstFirst.Where(reading => (reading.To - reading.From).TotalSeconds > BurstSeconds);
+            return rest.Union(slow).Sum(reading => reading.Count.Failed) >= RequestCount.MinFailures
                 && GetFailedShare(rest) >= Settings.FailingShare;
         }
     }

@@ -144,8 +144,7 @@ public sealed class DiskAnalysis
 
         // Only an open DiskHung stands in for DiskBroken.
         bool IsPagedOrFailed(ulong id) =>
-            Health.Get(DiskHealth.Failed).Any(disk => disk.Id == id)
-            || Memory.IsPagedAsHung(id);
+            Health.Get(DiskHealth.Failed).Any(disk => disk.Id == id) || Memory.IsPagedAsHung(id);
     }
 
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have

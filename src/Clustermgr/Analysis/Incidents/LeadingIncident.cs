@@ -30,7 +30,12 @@ internal static class LeadingIncident
         var remaining = analysis.Holding.Where(past.Explains).ToList();
         if (found.FirstOrDefault(incident => remaining.Exists(incident.Explains.Invoke)) is { } successor)
         {
-            var held = past with { Remediation = successor.Remediation, Explains = successor.Explains, IsCarriedOver = true };
+            var held = past with
+            {
+                Remediation = successor.Remediation,
+                Explains = successor.Explains,
+                IsCarriedOver = true,
+            };
             return age < FallsAfter && !BlamesAnotherMember(past, successor)
                 ? [held with { Never = successor.Never, Risk = successor.Risk }, .. found.Remove(successor)]
                 : found;

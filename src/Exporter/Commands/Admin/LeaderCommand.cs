@@ -34,7 +34,7 @@ internal static class LeaderCommand
 
     private static Command Transfer()
     {
-        var peer = Flag.Text("--peer=ID", "Node id of the voter to make leader. Example: --peer=2");
+        var peer = Flag.Text("--peer=ID", "Node id of the voter to make leader.");
         return AdminCommand.CreateWrite(
             "transfer",
             $"""

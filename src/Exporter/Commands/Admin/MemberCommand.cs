@@ -39,7 +39,7 @@ internal static class MemberCommand
 
     private static Command Add()
     {
-        var peer = Flag.Text("--peer=ID", "Node id of the new member; must never have been used. Example: --peer=4");
+        var peer = Flag.Text("--peer=ID", "Node id of the new member; must never have been used.");
         var host = Flag.Text("--host=HOST:PORT", "Raft address of the new member. Example: --host=10.0.0.4:10110");
         var node = Flag.Text(
             "--node-host=HOST:PORT",
@@ -74,7 +74,7 @@ internal static class MemberCommand
 
     private static Command Remove()
     {
-        var peer = Flag.Text("--peer=ID", "Node id of the member. Example: --peer=3");
+        var peer = Flag.Text("--peer=ID", "Node id of the member.");
         return AdminCommand.CreateWrite(
             "remove",
             $"""

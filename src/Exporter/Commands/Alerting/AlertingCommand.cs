@@ -16,10 +16,7 @@ internal static class AlertingCommand
 
     public static Command Create()
     {
-        var file = Flag.Text(
-            "--config.file=FILE",
-            "YAML file with alerting. Example: --config.file=/etc/clustermgr-exporter/exporter.yaml"
-        );
+        var file = Flag.Text("--config.file=FILE", "YAML file with alerting.");
         var severity = Flag.Text(
             "--severity=SEVERITY",
             "page or ticket, as your rules label them, or any other (default: ticket). Example: --severity=page"

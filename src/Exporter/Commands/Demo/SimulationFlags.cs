@@ -12,18 +12,12 @@ internal sealed class SimulationFlags
 
     private readonly Option<string> _clusters = Flag.Text(
         "--clusters=N",
-        "Number of clusters (default: one for each scenario). Example: --clusters=3"
+        "Number of clusters (default: one for each scenario)."
     );
 
-    private readonly Option<string> _members = Flag.Text(
-        "--members=N",
-        "Members of each cluster (default: 3). Example: --members=5"
-    );
+    private readonly Option<string> _members = Flag.Text("--members=N", "Members of each cluster (default: 3).");
 
-    private readonly Option<string> _seed = Flag.Text(
-        "--seed=N",
-        "The same seed gives the same events (default: 1). Example: --seed=7"
-    );
+    private readonly Option<string> _seed = Flag.Text("--seed=N", "The same seed gives the same events (default: 1).");
 
     public SimulationFlags(bool severalClusters)
     {

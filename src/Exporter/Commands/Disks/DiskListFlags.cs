@@ -25,10 +25,7 @@ internal sealed class DiskListFlags
         "unmeasured",
     ];
 
-    private readonly Option<string[]> _idc = Flag.Texts(
-        "--idc=IDC",
-        "Only this IDC; may be repeated. Example: --idc=z0"
-    );
+    private readonly Option<string[]> _idc = Flag.Texts("--idc=IDC", "Only this IDC; may be repeated.");
 
     private readonly Option<string[]> _host = Flag.Texts(
         "--host=HOST",
@@ -44,8 +41,7 @@ internal sealed class DiskListFlags
     private readonly WordOption _sort = Flag.Word(
         "--sort=ORDER",
         "name; used: the fullest first; or chunks: those with the largest share of chunks in use first (default: "
-            + "name). "
-            + "Example: --sort=used",
+            + "name).",
         ["name", "used", "chunks"]
     );
 

@@ -4,11 +4,11 @@ using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Help;
 
-/// <summary>Generates --help: commands and flags in groups, wrapped to the terminal width. In a pipe, each flag stays
-/// on one line so that grep finds it.</summary>
+/// <summary>Generates --help: commands and flags in groups, wrapped to the terminal width.</summary>
 internal static class HelpText
 {
     private const int Indent = 2,
+        PipeColumns = 100,
         MaxNameColumns = 34,
         MinTextColumns = 30;
 
@@ -35,19 +35,18 @@ internal static class HelpText
     {
         var help = root.Options.OfType<HelpOption>().Single();
         help.Action = new PrintHelpAction();
-        help.Description = "Show this. Example: --help";
+        help.Description = "Show this help.";
         var version = root.Options.OfType<VersionOption>().Single();
-        version.Description = "Show the version. The command version prints details. Example: --version";
+        version.Description = "Show the version. The command version prints details.";
     }
 
-    /// <param name="columns">The terminal width; null to disable wrapping.</param>
-    public static string Generate(Command subcommand, int? columns)
+    public static string Generate(Command subcommand, int columns)
     {
         // Wrap only overlong lines, so that manually aligned lines keep their layout.
         var lines = subcommand
             .Text.Split('\n')
             .SelectMany(line =>
-                line.Length > columns ? TextWidth.Wrap(line, Math.Max(MinTextColumns, columns.Value)) : [line]
+                line.Length > columns ? TextWidth.Wrap(line, Math.Max(MinTextColumns, columns)) : [line]
             );
         var text = new StringBuilder().AppendJoin('\n', lines).Append('\n');
         var command =
@@ -85,7 +84,7 @@ internal static class HelpText
         return text.ToString();
     }
 
-    private static void Section(StringBuilder text, string title, ImmutableArray<(string, string)> lines, int? columns)
+    private static void Section(StringBuilder text, string title, ImmutableArray<(string, string)> lines, int columns)
     {
         if (lines.IsEmpty)
         {
@@ -101,14 +100,9 @@ internal static class HelpText
 
     /// <summary>Appends a name and its wrapped description. The description starts on the next line if the name is too
     /// long.</summary>
-    private static void Wrap(StringBuilder text, string name, string words, int width, int? columns)
+    private static void Wrap(StringBuilder text, string name, string words, int width, int columns)
     {
         text.Append(' ', Indent).Append(name);
-        if (columns is not { } all)
-        {
-            text.Append(' ', Math.Max(width - name.Length, name.Length > 0 ? 2 : 0)).Append(words).Append('\n');
-            return;
-        }
         if (name.Length > 0 && name.Length > width - 2)
         {
             text.Append('\n').Append(' ', Indent);
@@ -117,7 +111,7 @@ internal static class HelpText
         // Start the example on a new line.
         var parts =
             width > 0 ? words.Replace(" Example: ", "\nExample: ", StringComparison.Ordinal).Split('\n') : [words];
-        var room = Math.Max(MinTextColumns, all - Indent - width);
+        var room = Math.Max(MinTextColumns, columns - Indent - width);
         text.Append(' ', width - name.Length)
             .AppendJoin($"\n{new string(' ', Indent + width)}", parts.SelectMany(part => TextWidth.Wrap(part, room)))
             .Append('\n');
@@ -140,7 +134,9 @@ internal static class HelpText
     {
         public override int Invoke(ParseResult parseResult)
         {
-            ProgramConsole.Out.Write(Generate(parseResult.CommandResult.Command, ProgramConsole.Size()?.Columns));
+            ProgramConsole.Out.Write(
+                Generate(parseResult.CommandResult.Command, ProgramConsole.Size()?.Columns ?? PipeColumns)
+            );
             return ExitCodes.Done;
         }
     }

@@ -18,8 +18,7 @@ internal sealed partial class RehearseFlags
 
     private readonly Option<string> _cluster = Flag.Text(
         "--cluster=NAME",
-        "Name of the simulated cluster; must contain the word rehearsal, unless alerts are sent to Alertmanager. "
-            + "Example: --cluster=prod-z0-rehearsal"
+        "Name of the simulated cluster; must contain the word rehearsal, unless alerts are sent to Alertmanager."
     );
 
     private readonly Option<string> _alertmanager = Flag.Text(
@@ -32,7 +31,7 @@ internal sealed partial class RehearseFlags
 
     private readonly Option<string> _authority = Flag.Text(
         "--alertmanager.ca-file=FILE",
-        "PEM file with its CA certificate (default: the system's). Example: --alertmanager.ca-file=ca.pem"
+        "PEM file with its CA certificate (default: the system's)."
     );
 
     private readonly Option<string> _duration = Flag.Text(

@@ -19,14 +19,10 @@ internal static class RulesCommand
             "A rules file for Prometheus, or a PrometheusRule for its operator (default: prometheus). "
                 + "Example: --format=operator"
         );
-        var file = Flag.Text(
-            "--config.file=FILE",
-            "Print the rules of this configuration of the exporter. Example: --config.file=exporter.yaml"
-        );
+        var file = Flag.Text("--config.file=FILE", "Print the rules of this configuration of the exporter.");
         var profile = Flag.Word(
             "--profile=NAME",
-            "compact is for new sites (default: that of --config.file, else of the file at --output, else classic). "
-                + "Example: --profile=compact",
+            "compact is for new sites (default: that of --config.file, else of the file at --output, else classic).",
             ["classic", "compact"]
         );
         var watchdog = Flag.Switch(
@@ -52,10 +48,7 @@ internal static class RulesCommand
             "--drop=ALERT[,ALERT]",
             "Leave alerts out; may be repeated. Example: --drop=TaskSwitchOff"
         );
-        var output = Flag.Text(
-            "--output=FILE",
-            "Write this file instead of stdout, atomically. Example: --output=clustermgr.rules.yaml"
-        );
+        var output = Flag.Text("--output=FILE", "Write this file instead of stdout, atomically.");
         return new CliCommand(
             "rules",
             """

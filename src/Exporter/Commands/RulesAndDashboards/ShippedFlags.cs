@@ -20,10 +20,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
         "Your names of the severities page, ticket and none. Example: --severity=page=critical,ticket=warning"
     );
 
-    private readonly Option<string> _namespace = Flag.Text(
-        "--namespace=NAME",
-        "Namespace of the Kubernetes objects. Example: --namespace=monitoring"
-    );
+    private readonly Option<string> _namespace = Flag.Text("--namespace=NAME", "Namespace of the Kubernetes objects.");
 
     private readonly Option<string[]> _labels = Flag.Texts(
         "--label=KEY=VALUE",

@@ -18,18 +18,12 @@ internal static class HealthcheckCommand
                 + $"{ExporterAddress.DefaultUrl}, or where the exporter of the same container listens). Example: "
                 + "--url=https://127.0.0.1:19998/clustermgr"
         );
-        var authority = Flag.Text(
-            "--tls.ca-file=FILE",
-            "PEM file with its CA certificate (default: the system's). Example: --tls.ca-file=ca.pem"
-        );
+        var authority = Flag.Text("--tls.ca-file=FILE", "PEM file with its CA certificate (default: the system's).");
         var certificate = Flag.Text(
             "--tls.cert-file=FILE",
-            "PEM file with a client certificate, where clients need one. Example: --tls.cert-file=client.crt"
+            "PEM file with a client certificate, where clients need one."
         );
-        var key = Flag.Text(
-            "--tls.key-file=FILE",
-            "PEM file with the certificate's key. Example: --tls.key-file=client.key"
-        );
+        var key = Flag.Text("--tls.key-file=FILE", "PEM file with the certificate's key.");
         var output = OutputFlag.Create();
         return new CliCommand(
             "healthcheck",

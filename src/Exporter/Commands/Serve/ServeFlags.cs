@@ -13,20 +13,19 @@ internal sealed class ServeFlags
 
     private readonly WordOption _logLevel = Flag.Word(
         "--log.level=LEVEL",
-        "Log level: debug, info, warn or error (default: info). Example: --log.level=debug",
+        "Log level: debug, info, warn or error (default: info).",
         ["debug", "info", "warn", "error"]
     );
 
     private readonly WordOption _logFormat = Flag.Word(
         "--log.format=FORMAT",
-        "Log format: logfmt or json (default: logfmt). Example: --log.format=json",
+        "Log format: logfmt or json (default: logfmt).",
         ["logfmt", "json"]
     );
 
     private readonly Option<string> _storage = Flag.Text(
         "--storage.path=DIR",
-        "Directory that keeps alerts, incidents and the peers of a sidecar across restarts "
-            + "(default: none). Example: --storage.path=/var/lib/clustermgr-exporter"
+        "Directory that keeps alerts, incidents and the peers of a sidecar across restarts " + "(default: none)."
     );
 
     private readonly Option<bool> _check = new("--config.check")

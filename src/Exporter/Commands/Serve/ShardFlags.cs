@@ -15,7 +15,7 @@ internal sealed partial class ShardFlags
 
     private readonly Option<string> _total = Flag.Text(
         "--total-shards=N",
-        "Number of exporters that divide the clusters of the file among themselves. Example: --total-shards=3"
+        "Number of exporters that divide the clusters of the file among themselves."
     );
 
     public ImmutableArray<Option> All => [_shard, _total];

@@ -26,23 +26,14 @@ internal static class InitCommand
             Arity = ArgumentArity.ZeroOrMore,
             Description = "Any member, or all of them. Example: 10.0.0.1:9998",
         };
-        var name = Flag.Text(
-            "--cluster=NAME",
-            "Name of the cluster in alerts (default: blobstore). Example: --cluster=prod-z0"
-        );
+        var name = Flag.Text("--cluster=NAME", "Name of the cluster in alerts (default: blobstore).");
         var access = Flag.Texts(
             "--access=ADDRESS",
             "An access service, to see the errors of clients; may be repeated. Example: --access=10.4.0.1:9500"
         );
-        var secret = Flag.Text(
-            "--secret-file=FILE",
-            "File with the auth secret of clustermgr. Example: --secret-file=/run/secrets/clustermgr"
-        );
-        var authority = Flag.Text("--ca-file=FILE", "PEM file with the CA of https members. Example: --ca-file=ca.pem");
-        var output = Flag.Text(
-            "--output=DIR",
-            "Directory to write (default: clustermgr). Example: --output=/etc/clustermgr-exporter"
-        );
+        var secret = Flag.Text("--secret-file=FILE", "File with the auth secret of clustermgr.");
+        var authority = Flag.Text("--ca-file=FILE", "PEM file with the CA of https members.");
+        var output = Flag.Text("--output=DIR", "Directory to write (default: clustermgr).");
         var helm = Flag.Switch("--helm", "Write values for the Helm chart instead");
         return new CliCommand(
             "init",

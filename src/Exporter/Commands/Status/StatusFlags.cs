@@ -19,19 +19,19 @@ internal sealed class StatusFlags
         "--fail-on=SEVERITY",
         "Which alerts cause exit code 1. ticket: any that fires or is pending; page: the same, pages only; "
             + "now: any that fires; firing: pages that fire, according to the exporter "
-            + "(default: ticket). Example: --fail-on=page",
+            + "(default: ticket).",
         ["ticket", "page", "now", "firing"]
     );
 
     private readonly WordOption _exitCodes = Flag.Word(
         "--exit-codes=KIND",
-        "nagios: 0 healthy, 1 a ticket, 2 a page, 3 unknown; or default, as above. Example: --exit-codes=nagios",
+        "nagios: 0 healthy, 1 a ticket, 2 a page, 3 unknown; or default, as above.",
         ["default", "nagios"]
     );
 
     private readonly WordOption _color = Flag.Word(
         "--color=WHEN",
-        "auto, always or never (default: auto: on a terminal, without NO_COLOR). Example: --color=never",
+        "auto, always or never (default: auto: on a terminal, without NO_COLOR).",
         ["auto", "always", "never"]
     );
 
@@ -57,10 +57,7 @@ internal sealed class StatusFlags
             + "Example: --without-host=10.1.0.1:8889"
     );
 
-    private readonly Option<string[]> _withoutDisk = Flag.Texts(
-        "--without-disk=ID",
-        "The same for a disk. Example: --without-disk=5"
-    );
+    private readonly Option<string[]> _withoutDisk = Flag.Texts("--without-disk=ID", "The same for a disk.");
 
     private readonly Option<string[]> _withoutRack = Flag.Texts(
         "--without-rack=[IDC/]RACK",
@@ -69,7 +66,7 @@ internal sealed class StatusFlags
 
     private readonly Option<string[]> _withoutIdc = Flag.Texts(
         "--without-idc=IDC",
-        "The same for all blobnodes of an IDC. Example: --without-idc=z0"
+        "The same for all blobnodes of an IDC."
     );
 
     public ImmutableArray<Option> All =>

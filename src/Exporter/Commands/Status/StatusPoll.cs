@@ -96,7 +96,7 @@ internal sealed class StatusPoll(
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);
         collector.State.Apply(before => before with { Disks = before.Disks with { Progress = progress } });
         List<string> unread = [];
- var readsBegan = time.GetTimestamp();
+        var readsBegan = time.GetTimestamp();
         // These reads run after /stat, so that they can go to the leader first.
         foreach (var reads in new ReadSchedule(collector, config).GetOneOffReads())
         {
@@ -104,7 +104,10 @@ internal sealed class StatusPoll(
             unread.AddRange(reads.Where((_, index) => !finished[index]).Select(read => read.Name));
         }
 
-        if (time.GetElapsedTime(readsBegan) >= config.Timeout && collector.State.Snapshot.Switches.Any(entry => entry.Reading is null))
+        if (
+            time.GetElapsedTime(readsBegan) >= config.Timeout
+            && collector.State.Snapshot.Switches.Any(entry => entry.Reading is null)
+        )
         {
             unread.Add("switches");
         }
@@ -160,7 +163,10 @@ internal sealed class StatusPoll(
             unread.Add("volumes");
         }
         // Without a leader, more time would not help, and the report already says what is missing.
-if (unread.Count > 0 && analysis.Raft.Leader is not null) { report = report.WithUnread([.. unread.Distinct()]); }
+        if (unread.Count > 0 && analysis.Raft.Leader is not null)
+        {
+            report = report.WithUnread([.. unread.Distinct()]);
+        }
         var alerts = ClusterRuleEvaluator.EvaluateOnce(_rules, report.Analysis);
         return report with { Status = report.Status with { Evaluated = alerts } };
 

@@ -27,7 +27,8 @@ internal static class IncidentView
     public static Markup? DescribePage(ClusterStatus status, Incident incident)
     {
         var pages = status.GetPages(incident).ToList();
-        return pages.Find(alert => alert.IsFiring) is { } open && (open.FiredAt ?? open.Page?.Since ?? open.Since) is { } since
+        return pages.Find(alert => alert.IsFiring) is { } open
+            && (open.FiredAt ?? open.Page?.Since ?? open.Since) is { } since
                 ? Markup.Join([" ", UiMessages.Paged(open.Name, TimeText.At(since))])
             : pages.MinBy(alert => alert.FiresAt) is { FiresAt: { } fires } next
             // Omit the countdown if writes fail: ClientsCannotWrite will page sooner, and is never pending.
