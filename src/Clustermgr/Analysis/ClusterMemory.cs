@@ -42,12 +42,6 @@ public sealed record ClusterMemory
 
     internal bool HasOutagePaged => Paging.IsOutageOpen;
 
-    /// <summary>A page without a disk id stands for several disks.</summary>
-    internal bool IsPagedAsHung(ulong disk) =>
-        Paging.Open.Any(page =>
-            page.Key.Kind == PageKind.DiskHung && (page.Key.Disk == $"{disk}" || page.Key.Disk.Length == 0)
-        );
-
     internal bool HaveRequestsKeptFailing =>
         IsOneOffCheck
         || Paging.Timers.Any(timer =>

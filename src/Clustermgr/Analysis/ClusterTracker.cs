@@ -35,7 +35,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             Partitioned = last.Raft.Partitioned,
             MemberFault = last.Raft.MemberFault,
             ExpiredDisks = last.Storage.FindUnexplainedExpiry(),
-            HungDisks = last.Storage.FindHungDisks(),
+            HungDisks = last.Storage.FindHungDisks(last.Paging.IsPagedAsHung),
             Leading = LeadingIncident.Remember(last.Diagnosis, last.Incidents),
             FailedPercent = (last.Clients.Writes?.FailedPercent, last.Clients.Reads?.FailedPercent),
             Requests = last.Clients.Requests.Window,

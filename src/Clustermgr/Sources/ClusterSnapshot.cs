@@ -204,7 +204,15 @@ public sealed record ClusterSnapshot
     /// own host is partitioned.</summary>
     public bool IsCutOff => Settings.Beside is not null && Members.Count(IsHostReached) * 2 <= Members.Length;
 
-    private bool IsHostReached(MemberRecord member) =>
-        member.Unresponsiveness != Unresponsiveness.Unreachable
-        || Sidecars.Any(sidecar => sidecar.Member == member.Name && sidecar.Answers);
+    private bool IsHostReached(MemberRecord member)
+    {
+        var sidecar = Sidecars.FirstOrDefault(sidecar => sidecar.Member == member.Name);
+        return member.Unresponsiveness switch
+        {
+            Unresponsiveness.Unreachable => sidecar is { Answers: true },
+            // A member that has hung still counts as hung when its host becomes unreachable.
+            Unresponsiveness.Hangs => sidecar is not { State: SidecarState.Gone },
+            _ => true,
+        };
+    }
 }

@@ -30,6 +30,20 @@ public sealed class AlertmanagerSenderTests
     }
 
     [Fact]
+    public async Task AnAlertFromBeforeARestartIsResolved()
+    {
+        await using var server = Server(() => RawServer.Response(200, ""));
+        await using var sender = CreateSender(server.Url);
+        sender.Restore([Message("old")]);
+
+        await EvaluateUntilAsync(sender, () => Counts.ContainsKey("ok") && sender.Idle.IsCompleted, Message("new"));
+
+        var alerts = _bodies.SelectMany(body => JsonNode.Parse(body)!.AsArray());
+        var old = alerts.First(alert => (string?)alert!["labels"]!["alertname"] == "old")!;
+        Assert.Equal("2026-11-30T00:00:00.000Z", (string?)old["endsAt"]);
+    }
+
+    [Fact]
     public async Task AlertsAreSentInBatchesOf64InThePrometheusFormat()
     {
         await using var server = Server(() => RawServer.Response(200, ""));

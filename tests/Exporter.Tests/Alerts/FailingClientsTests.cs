@@ -200,7 +200,7 @@ public sealed class FailingClientsTests
     [Theory]
     [InlineData(3, "1:00 hang 3; 2:30 resume 3", "If it returns")]
     [InlineData(14, "0:30 kill 3; 12:00 kill 2", "This page is held")]
-    [InlineData(5, "1:00 process ACCESS stranded z0; 3:00 process ACCESS none z0", "10.4.0.1")]
+    [InlineData(5, "1:00 process ACCESS stranded z0; 4:00 process ACCESS none z0", "10.4.0.1")]
     public void APageWhoseFaultIsNotSeenSaysWhenItWasAndGivesNoOldOrForeignDetail(
         int minutes,
         string steps,

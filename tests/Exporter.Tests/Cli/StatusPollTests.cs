@@ -157,7 +157,7 @@ public sealed class StatusPollTests
             StatusCliFixture.Config(cluster)
         )[0];
 
-        Assert.Matches("^cannot tell, disks.* could not be read in time", report.Verdict.Text);
+        Assert.Matches("^disks.* could not be read in time", report.Notes[^1]);
         Assert.Null(report.Analysis.Clients.Writes);
         Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Page).GetCode(report));
     }

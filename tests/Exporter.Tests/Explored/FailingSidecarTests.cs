@@ -17,7 +17,8 @@ public sealed class FailingSidecarTests
     )]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
     [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "")]
-    [InlineData(4, "40 sidecar 3 alone", "QuorumDown")]
+    [InlineData(4, "40 sidecar 3 alone", "QuorumDown", Traits = ["Run", "release"])]
+    [InlineData(4, "40 hang 1; 100 sidecar 3 alone", "MemberFault QuorumDown")]
     [InlineData(4, "40 apart 3 1", "MemberFault", Traits = ["Run", "release"])]
     [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     // The others must not keep resolving the page of a sidecar that they cannot ask.

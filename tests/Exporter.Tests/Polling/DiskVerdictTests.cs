@@ -159,10 +159,11 @@ public sealed class DiskVerdictTests : SimulatedPolling
     {
         Start(new());
         Play("io 5 hung", seconds: 100);
+        Assert.Equal(PageKind.DiskHung, Assert.Single(Analysis.Paging.Open).Key.Kind);
         Play("io 5 none", seconds: 90);
         Assert.Empty(Analysis.Paging.Open);
 
-        Play("disk 5 broken", seconds: 90);
+        Play("disk 5 broken", seconds: 40);
         Assert.Equal(PageKind.DiskBroken, Assert.Single(Analysis.Paging.Open).Key.Kind);
 
         Play("disk 5 repaired", seconds: 70);

@@ -23,7 +23,7 @@ public sealed partial class TranslationTests
 
     private static IEnumerable<string> Links(string text) => Link().Matches(text).Select(link => link.Groups[1].Value);
 
-    [GeneratedRegex(@"\s+# .*$")]
+    [GeneratedRegex(@"(^|\s+)# .*$")]
     private static partial Regex Comment();
 
     [GeneratedRegex(@"\]\(([^)]+)\)")]

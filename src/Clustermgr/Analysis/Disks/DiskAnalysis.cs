@@ -127,7 +127,9 @@ public sealed class DiskAnalysis
             )
             .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountExpired(row.Type, row.Idc)!.Value);
 
-    internal ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> FindHungDisks()
+    internal ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> FindHungDisks(
+        Func<ulong, bool> isPaged
+    )
     {
         var known = Memory.HungDisks;
         var recovered = known.Where(hang =>
@@ -143,8 +145,7 @@ public sealed class DiskAnalysis
             );
 
         // Only an open DiskHung stands in for DiskBroken.
-        bool IsPagedOrFailed(ulong id) =>
-            Health.Get(DiskHealth.Failed).Any(disk => disk.Id == id) || Memory.IsPagedAsHung(id);
+        bool IsPagedOrFailed(ulong id) => Health.Get(DiskHealth.Failed).Any(disk => disk.Id == id) || isPaged(id);
     }
 
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have

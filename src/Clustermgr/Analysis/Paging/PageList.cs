@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>The last stage of the analysis: who is woken. Each list is computed from the previous one.</summary>
@@ -34,6 +36,12 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
 
     /// <summary>The pages that will open if their fault lasts, except for a postponed one.</summary>
     public ImmutableArray<PendingPage> Pending { get; internal init; } = [];
+
+    /// <summary>A page without a disk id stands for several disks.</summary>
+    internal bool IsPagedAsHung(ulong disk) =>
+        Open.Any(page =>
+            page.Key.Kind == PageKind.DiskHung && (page.Key.Disk == $"{disk}" || page.Key.Disk.Length == 0)
+        );
 }
 
 public sealed record PendingPage(Page Page, TimeSpan Left);
