@@ -192,7 +192,8 @@ public sealed record ClusterSnapshot
     /// <summary>True if at least half of the members are unreachable, so that the exporter's own host may be the one
     /// that is partitioned.</summary>
     public bool MayBePartitioned =>
-        Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2 <= Members.Length;
+        IsCutOff
+        || Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2 <= Members.Length;
 
     /// <summary>The sidecars of the other members; empty in a central exporter.</summary>
     public ImmutableArray<SidecarRecord> Sidecars { get; init; } = [];

@@ -62,6 +62,11 @@ internal sealed class SidecarSite : IDisposable
         for (var now = 0; now < seconds; now++)
         {
             due[now].ToList().ForEach(Do);
+            if (now % 3 == 0)
+            {
+                // An access service asks another member for space that often.
+                _cluster.SendClientRequests();
+            }
             _clock.Advance(TimeSpan.FromSeconds(1));
             _running.Values.ToList().ForEach(sidecar => sidecar.Settle());
             var firing = _alertmanager.Firing.ToHashSet();

@@ -39,7 +39,7 @@ internal static class Incidents
 
     /// <summary>The incidents of every run: the shortest one for each page and each ticket, and all that stay just
     /// below a page.</summary>
-    private static HashSet<string> Usual { get; } =
+    public static HashSet<string> Usual { get; } =
     [
         .. SelectShortest(
             incident => incident.Length <= MaxUsualLength || GuardsAPage(incident),

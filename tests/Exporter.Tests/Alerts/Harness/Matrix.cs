@@ -95,6 +95,7 @@ internal static class Matrix
     /// <summary>Alerts about scraping depend on whether another cluster is scraped.</summary>
     private static bool NeedsNeighbor(AlertIncident incident) =>
         Sweep.IsOn
+        || !Incidents.Usual.Contains(incident.Name)
         || Alone(incident).BeginsWithoutCluster
         || incident.Raises.Any(alert => AlertTraits.Of(alert).NeedsPrometheus);
 
