@@ -144,6 +144,9 @@ public sealed class ExploredSidecarsTests
                 var isVisible = _ofCluster.From <= window[0] && now < _ofCluster.To && !window.Exists(IsQuorumLost);
                 // The page of a cause postpones the page about clients.
                 var isPostponed = _ofCluster.Kind == "AllClientsFail" && IsOpen("MemberFault", now);
+                // A faulty member hides dead hosts for a while.
+                isPostponed |=
+                    _ofCluster.Kind == "HostsDown" && IsOpen("MemberFault", now) && IsOpen("HostsDown", now + 60);
                 if (isVisible && _ofCluster.Kind != "" && !IsOpen(_ofCluster.Kind, now) && !isPostponed)
                 {
                     return $"{_ofCluster.Kind} is missed at {now} s";

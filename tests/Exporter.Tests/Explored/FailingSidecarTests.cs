@@ -12,7 +12,7 @@ public sealed class FailingSidecarTests
     [InlineData(
         9,
         "40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2",
-        "QuorumDown. MemberFault QuorumDown",
+        "QuorumDown. QuorumDown",
         Traits = ["Run", "release"]
     )]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
@@ -24,7 +24,7 @@ public sealed class FailingSidecarTests
     // The others must not keep resolving the page of a sidecar that they cannot ask.
     [InlineData(
         9,
-        "40 kill 2 3; 100 start 2 3; 260 sidecar 3 cut",
+        "40 kill 2 3; 100 start 2 3; 260 sidecar 3 alone",
         "QuorumDown. QuorumDown",
         Traits = ["Run", "release"]
     )]
@@ -36,6 +36,13 @@ public sealed class FailingSidecarTests
         Traits = ["Run", "release"]
     )]
     [InlineData(14, "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start", "DiskBroken.")]
+    // A sidecar that cannot count requests must not reopen their page.
+    [InlineData(
+        7,
+        "40 failures 100; 120 sidecar 3 alone; 130 failures 0",
+        "AllClientsFail. QuorumDown",
+        Traits = ["Run", "release"]
+    )]
     [InlineData(5, "40 io 5 hung; 175 sidecar 3 no-alerting", "DiskHung")]
     [InlineData(
         13,

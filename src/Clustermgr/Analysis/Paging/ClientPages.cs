@@ -79,9 +79,8 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             }
             if (!open.Exists(key => key.Kind == sign.Key.Kind || key.Kind == PageKind.AllClientsFail))
             {
-                // A stalled disk may turn out to be the cause, and a canary's few tries may only pass this level.
-                var mayPass = open.Count > 0 && sign.Trigger != PageTrigger.RequestsFail;
-                yield return mayPass || analysis.Storage.Health.MayHangSoon ? sign.Waiting(SettleTime) : sign;
+                // A stalled disk may turn out to be the cause, and a wave of failures may only pass this level.
+                yield return open.Count > 0 || analysis.Storage.Health.MayHangSoon ? sign.Waiting(SettleTime) : sign;
             }
         }
     }

@@ -31,7 +31,7 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
             var key when HasLostCounters(key) => false,
             _ when !snapshot.IsCutOff => true,
             { Kind: PageKind.MemberFault, Subject: var member } => member == snapshot.Settings.Beside,
-            { Kind: PageKind.QuorumDown } or { IsAboutImpact: true } => true,
+            { Kind: PageKind.QuorumDown } or { IsInferredFromMembers: true } => true,
             _ => Measured.Contains(fault.Trigger),
         };
 
