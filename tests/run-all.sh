@@ -31,7 +31,7 @@ if [ "$kind" = quick ]; then
   start Exporter.Tests run_tests Exporter.Tests -trait- Run=release -namespace- ClustermgrExporter.Tests.Alerts
 else
   start build "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal
-  check "programs that the tests use" install_or_skip promtool=prometheus amtool=prometheus-alertmanager chromium=chromium \
+  check "programs that the tests use" install_or_skip promtool=prometheus amtool=prometheus-alertmanager \
     groff=groff-base curl=curl /bin/kill=procps || finish
   check "build, with warnings as errors" await build || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests

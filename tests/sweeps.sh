@@ -11,7 +11,8 @@ check "programs that the tests use" install_programs promtool=prometheus amtool=
 check "npm packages that the tests use" install_npm_packages tests/web || finish
 check "build" "${short_lived[@]}" dotnet build Exporter.sln -c Release -p:RunAnalyzers=false -v minimal || finish
 start Exporter.EndToEnd run_tests Exporter.EndToEnd \
-  -class '*.DoctorTests' -class '*.LastHopTests' -class '*.EssentialTests' -class '*.UpgradeTests'
+  -class '*.DoctorTests' -class '*.LastHopTests' -class '*.Essential*' -class '*.UpgradeTests' \
+  -class '*.OnCallTests' -class '*.ShardTests'
 start Clustermgr.Tests calculate run_tests Clustermgr.Tests
 start Exporter.Tests calculate run_long_tests
 count_tests Exporter.EndToEnd

@@ -11,7 +11,7 @@ public sealed class DoctorTests
 
     [Theory]
     [InlineData("no-job no-rules detached pod", "target rules alertmanager links")]
-    [InlineData("clash two-sets silence template", "labels rules alertmanager silences", Traits = ["Run", "always"])]
+    [InlineData("clash two-sets silence template", "labels rules alertmanager silences")]
     [InlineData("slow old-rules storage", "storage target interval rules")]
     [InlineData("no-exporter no-prometheus", "exporter prometheus")]
     public async Task DoctorNamesEachBrokenLinkWithAFix(string faults, string links)

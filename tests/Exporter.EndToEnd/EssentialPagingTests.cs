@@ -31,7 +31,6 @@ public sealed class EssentialPagingTests
 
 /// <summary>Checks that a lost quorum pages without Prometheus. This is a separate class so that it runs in parallel
 /// with EssentialPagingTests.</summary>
-[Trait("Run", "always")]
 public sealed class EssentialDirectPagingTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -27,7 +27,7 @@ public sealed class EssentialTests(Chromium chromium)
         Assert.Equal(0, await exporter.Child.EndAsync(ExporterProcess.Patience, Ct));
     }
 
-    [Fact, Trait("Run", "always")]
+    [Fact]
     public async Task StatusPageShowsAnAlertInABrowser()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo", "--scenario=auth-refused"], Ct);

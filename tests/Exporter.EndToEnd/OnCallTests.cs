@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>What the person on call reads, from a running program.</summary>
-[Trait("Run", "always")]
 public sealed class OnCallTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

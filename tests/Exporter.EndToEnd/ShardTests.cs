@@ -61,7 +61,6 @@ public sealed class ShardTests
     }
 
     [Fact]
-    [Trait("Run", "always")]
     public async Task EveryShardShowsThePageAndTheRunbookOfACluster()
     {
         await using var clusters = new NamedClusters("prod");

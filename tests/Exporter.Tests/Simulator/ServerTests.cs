@@ -57,6 +57,8 @@ public sealed class ServerTests : IAsyncLifetime
     {
         Assert.NotEmpty(await _client.GetStringAsync(Stat(2), Ct));
         _cluster.Kill(2);
+        // The first request may still use the old connection, which is reset.
+        await Assert.ThrowsAsync<HttpRequestException>(() => _client.GetStringAsync(Stat(2), Ct));
         var refused = await Assert.ThrowsAsync<HttpRequestException>(() => _client.GetStringAsync(Stat(2), Ct));
         Assert.Equal(
             SocketError.ConnectionRefused,

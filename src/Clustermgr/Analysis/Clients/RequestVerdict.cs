@@ -74,8 +74,10 @@ public sealed record RequestVerdict
                 .OrderByDescending(reading => reading.Count.FailedShare / reading.Seconds)
                 .ToList();
             var rest = worstFirst[Take(worstFirst, BurstSeconds).Count..];
-            // A reading that took longer than a burst to fill shows low traffic, so its failures always count.
-            var slow = worstFirst.Where(reading => (reading.To - reading.From).TotalSeconds > BurstSeconds);
+            // A reading that took longer than a burst to fill shows low traffic, so it counts if most of it failed.
+            var slow = worstFirst.Where(reading =>
+                (reading.To - reading.From).TotalSeconds > BurstSeconds && reading.Count.FailedShare > 0.5
+            );
             return rest.Union(slow).Sum(reading => reading.Count.Failed) >= RequestCount.MinFailures
                 && GetFailedShare(rest) >= Settings.FailingShare;
         }

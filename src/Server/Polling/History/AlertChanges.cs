@@ -69,7 +69,8 @@ internal static class AlertChanges
 
     private static Dictionary<(string Name, string Key), Alert> GetLogged(AlertList? alerts) =>
         (alerts?.Alerts ?? [])
-            .Where(alert => !(alerts!.Profile == RuleProfile.Compact && alert is { IsPage: true, PageKey: not null })) // logged as a page
+            // The changes of these pages are logged already.
+            .Where(alert => !(alerts!.Profile == RuleProfile.Compact && alert is { IsPage: true, PageKey: not null }))
             .Where(alert => alert.IsFiring || !LoggedWhenFiring.Contains(alert.Name))
             .ToDictionary(alert => (alert.Name, alert.Key));
 }

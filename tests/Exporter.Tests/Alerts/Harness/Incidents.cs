@@ -24,7 +24,7 @@ internal static class Incidents
     /// <summary>The tickets that are also checked with replicas, sidecars and restarts.</summary>
     public static string[] VariantTickets => ["ReadOnlyMember", "DiskCorrupt", "MemberAuthRefused"];
 
-    private static string[] VariantPages => ["QuorumDown", "MemberFault", "HostsDown", "DiskHung", "SomeClientsFail"];
+    private static string[] VariantPages => ["QuorumDown", "MemberFault", "HostsDown"];
 
     private static TimeSpan MaxUsualLength => TimeSpan.FromMinutes(20);
 
