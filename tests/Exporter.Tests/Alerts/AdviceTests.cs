@@ -66,7 +66,7 @@ public sealed class AdviceTests
         );
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void AnUnreachableMemberExplainsExpiredHostsOnlyWhileItBlocksHeartbeats()
     {
         var analysis = Play("30:00", "0:30 vanish 3; 25:00 host 1 off", "hosts=12 refresh=300");
@@ -82,7 +82,7 @@ public sealed class AdviceTests
             GetSteps(Play("4:00", "0:30 remove 3; 1:00 host 1 off"), "hosts_down")[0]
         );
 
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [InlineData("20:00", "repair_stalled")]
     [InlineData("6:00", "disks_broken")]
     public void DataAtRiskRemainsTheWorstIncidentWhenAMemberIsUnreachable(string at, string cause)
@@ -217,7 +217,7 @@ public sealed class AdviceTests
     public void RemediationRestartsAnExpiredProcessWhenProbesAreBlocked(string fault, string cause, string step) =>
         Assert.Contains(step, GetSteps(Play("9:00", $"0:00 firewall reject; 3:00 {fault}", "jobs=2"), cause));
 
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [InlineData("off", "0:30 kill 2 3; 4:00 start 2 3")]
     [InlineData("off", "0:30 hang 1; 4:00 kill 1")]
     [InlineData("drop", "0:30 kill 2 3; 4:00 start 2 3")]

@@ -106,7 +106,7 @@ public sealed class CompactRulesTests
     }
 
     /// <summary>A sidecar without peers cannot tell a lost quorum from a partition of its member.</summary>
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void ALostQuorumIsOnePageUntilASidecarRestartsWithoutStorage() =>
         Assert.Equal(
             [("QuorumDown", false, null), ("MemberFault", true, null)],

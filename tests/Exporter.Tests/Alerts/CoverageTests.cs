@@ -114,7 +114,7 @@ public sealed partial class CoverageTests
         Assert.Contains("""instance="prod", job="j", url="http://host:1"}""", output, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public async Task AlertLinksPointToTheExporterThatMonitorsTheCluster()
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
@@ -146,7 +146,7 @@ public sealed partial class CoverageTests
     }
 
     /// <summary>An outdated exporter pages only if no up-to-date exporter monitors the same member.</summary>
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [InlineData("a", false)]
     [InlineData("b", true)]
     public async Task OutdatedExporterPagesOnlyForMembersThatNoNewerExporterMonitors(string member, bool fires)

@@ -82,7 +82,7 @@ public sealed class FailingClientsTests
         );
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void AFailingCanaryPagesWhileTheLeaderRejectsTheExporter()
     {
         var input = CompactRulesTests.Play(18, "2:00 vanish 3; 2:03 fault 1 auth", "beside canary refresh=10");

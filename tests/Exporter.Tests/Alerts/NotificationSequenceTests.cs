@@ -106,7 +106,7 @@ public sealed class NotificationSequenceTests
 
     /// <summary>The rule of ClientsCannotWrite averages over all sidecars and few samples, and is sure before the
     /// exporter is.</summary>
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [InlineData("0:00 host z1 off", "beside step=10")]
     [InlineData("2:00-2:20+0:30*14 writable 0", "beside")]
     [InlineData("0:00-8:00 writable 0", "")]

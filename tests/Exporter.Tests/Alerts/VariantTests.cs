@@ -89,7 +89,7 @@ public sealed class VariantTests
     public void NormalFailoverDoesNotPage()
     {
         Parallel.ForEach(
-            Enumerable.Range(1, Sweep.Choose(3, 24)),
+            Enumerable.Range(1, Sweep.Choose(1, 24)),
             new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = Ct },
             seed =>
             {

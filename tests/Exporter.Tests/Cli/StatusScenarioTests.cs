@@ -147,7 +147,7 @@ public sealed class StatusScenarioTests
 
     /// <summary>The exporter may be rate limited. If the second request is rejected, the alerts from the first are
     /// still used.</summary>
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [InlineData(2, 121)]
     [InlineData(1, 0)]
     public async Task StatusFetchesAlertsAndAllClustersInTwoRequests(int requests, int reports)

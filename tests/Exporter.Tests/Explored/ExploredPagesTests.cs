@@ -56,7 +56,7 @@ public sealed class ExploredPagesTests
         new("kill 1", "start 1"),
     ];
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void NoPageIsMissedNoneOpensAfterItsFaultAndEachEnds()
     {
         var seeds = ExploredTests.SelectSeeds(

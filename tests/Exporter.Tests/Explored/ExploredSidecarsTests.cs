@@ -43,7 +43,7 @@ public sealed class ExploredSidecarsTests
     public void NoPageIsMissedAndNearlyNoneIsFalseOrRepeated()
     {
         var seeds = ExploredTests.SelectSeeds(
-            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose("1-2", "1-30")
+            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose("1", "1-30")
         );
         ConcurrentBag<(bool IsMissed, string? Mistake)> results = [];
 

@@ -43,7 +43,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Empty(_recorded.Incidents[0].WriteFailures);
     }
 
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [InlineData(20)]
     [InlineData(200, Traits = ["Run", "release"])]
     public void EachCauseHasItsOwnRowWithItsOwnEnd(int seconds)
@@ -60,7 +60,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.InRange(_recorded.Incidents[0].End, repaired, repaired.AddMinutes(3));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void TheAgeOfALostQuorumDoesNotBeginAgainWhenClientsFail()
     {
         _recorded.Run(600, "kill 3");
@@ -170,7 +170,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Matches(bar, recorder.Save()!.Writes.Minutes.TrimStart('.'));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void AMemberThatFlapsIsOneIncidentOfBoundedLength()
     {
         for (var flap = 0; flap < 30; flap++)
@@ -184,7 +184,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.InRange(incident.Omitted, 20, 100);
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void TwoOutagesAreTwoIncidentsWhileADiskStaysBroken()
     {
         _recorded.Run(20, "disk 5 broken");

@@ -127,7 +127,7 @@ public sealed class DiskPollingTests
     }
 
     /// <summary>With this many expired disks, clustermgr does not update the health scores of its volumes.</summary>
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void VolumesAreAtRiskWhenMoreThanTwoThousandDisksExpire()
     {
         using var cluster = new SimulatedCluster(

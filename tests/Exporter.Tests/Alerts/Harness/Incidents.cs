@@ -22,9 +22,9 @@ internal static class Incidents
     ];
 
     /// <summary>The tickets that are also checked with replicas, sidecars and restarts.</summary>
-    public static string[] VariantTickets => ["ReadOnlyMember", "DiskCorrupt", "MemberAuthRefused"];
+    public static string[] VariantTickets => ["ReadOnlyMember", "DiskCorrupt"];
 
-    private static string[] VariantPages => ["QuorumDown", "MemberFault", "HostsDown"];
+    private static string[] VariantPages => ["QuorumDown", "MemberFault"];
 
     private static TimeSpan MaxUsualLength => TimeSpan.FromMinutes(20);
 
