@@ -136,6 +136,19 @@ public sealed class DiskFaultTests : SimulatedPolling
     }
 
     [Fact]
+    public void ARepairThatMovesUnitsIsNotBlockedByTheCountOfHosts()
+    {
+        var options = new SimulatorOptions { RefreshInterval = TimeSpan.FromSeconds(10), SchedulersRun = true };
+        Start(options with { Timings = options.Timings with { RepairJob = TimeSpan.FromSeconds(60) } });
+
+        Play("disk 5 broken", seconds: 200);
+        Play("host 1 off", seconds: 100);
+
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.RepairLacksHost));
+        Assert.DoesNotContain(Analysis.Paging.Pending, pending => pending.Page.Key.Kind == PageKind.RepairBlocked);
+    }
+
+    [Fact]
     public void DisksAreUnmeasuredOnACubeFsVersionWithoutIoMetrics()
     {
         Start(new() { Version = ServerVersion.V33 });
