@@ -60,6 +60,19 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
         Assert.Equal(expected, Assert.Single(Play([trace], areReads: false, paging)).Opened - firstFailure);
     }
 
+    [Theory]
+    [InlineData(60)]
+    [InlineData(240)]
+    public void BatchesThatFailInPartAndThenCompletelyPageAgain(int period)
+    {
+        var trace = new TrafficTrace(1, TrafficKind.BatchesGrow, 40, 0, 1800) { Batches = (period, 1), End = 1800 };
+
+        var pages = Play([trace], areReads: false);
+
+        Assert.Equal(2, pages.Count);
+        Assert.InRange(pages.Max().Opened - (trace.Length / 2), 60, 3 * period + TrafficTrace.Step);
+    }
+
     private void AssertNearlyAllRight(
         bool isUneven,
         int count,

@@ -26,6 +26,9 @@ internal enum TrafficKind
     BurstThenAPause,
     BlockedForAMoment,
     RateFalls,
+
+    // Not among the random traces.
+    BatchesGrow,
 }
 
 /// <summary>Random writes through one access service. Times are in seconds, and the fault begins at 0.</summary>
@@ -148,6 +151,7 @@ internal sealed record TrafficTrace(
             TrafficKind.BatchesAndADoomedRequest => elapsed % 60 < Batches.Length ? (3 * Rate, 0) : (1 / 60.0, 1),
             TrafficKind.BatchesFail or TrafficKind.OneBatchFails => (batchRate, failing),
             TrafficKind.BatchesHalfFail => (batchRate, failing / 2),
+            TrafficKind.BatchesGrow => (batchRate, second < Length / 2 ? failing / 2 : failing),
             TrafficKind.OutageAfterAPause or TrafficKind.BurstAfterAPause => (
                 second is > -400 and < 0 ? 0 : Rate,
                 failing

@@ -21,6 +21,9 @@ public sealed record RequestVerdict
     /// <summary>The seconds that tell whether some requests fail, or all.</summary>
     private const int LevelWindow = 40;
 
+    /// <summary>The seconds after which a level is more than a passing wave.</summary>
+    private const int SettledWindow = 120;
+
     /// <summary>Requests must succeed for this long to end a failure, because it can come in waves.</summary>
     private static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
 
@@ -82,6 +85,12 @@ public sealed record RequestVerdict
                 && GetFailedShare(rest) >= Settings.FailingShare;
         }
     }
+
+    /// <summary>Whether each reading of the last two minutes of requests fails, in part or entirely.</summary>
+    internal bool KeepsFailing(bool entirely) =>
+        Readings
+            .TakeWhile(reading => reading.Count.FailedShare >= (entirely ? NearlyAll : Settings.FailingShare))
+            .Sum(reading => reading.Seconds) >= SettledWindow;
 
     internal RequestVerdict Advance(TrafficWindow window, Func<Traffic, RequestCount> kind, ClusterSnapshot snapshot)
     {

@@ -51,7 +51,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
                 Incident = incident ?? sign.Incident,
                 Sentences = incident is null ? sign.Sentences : [],
                 MayOpen = sign.MayOpen && !before.IsImpactOpen,
-                MinDelay = before.IsOutageOpen || analysis.Storage.Health.MayHangSoon ? SettleTime : default,
+                MinDelay = before.IsOutageOpen || analysis.Storage.Health.MayHangSoon ? GetSettleTime(sign) : default,
             };
         }
     }
@@ -80,19 +80,28 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             if (!open.Exists(key => key.Kind == sign.Key.Kind || key.Kind == PageKind.AllClientsFail))
             {
                 // A stalled disk may turn out to be the cause, and a wave of failures may only pass this level.
-                yield return open.Count > 0 || analysis.Storage.Health.MayHangSoon ? sign.Waiting(SettleTime) : sign;
+                var mustSettle = open.Count > 0 || analysis.Storage.Health.MayHangSoon;
+                yield return mustSettle ? sign.Waiting(GetSettleTime(sign)) : sign;
             }
         }
     }
 
-    private PageCandidate? FindInRequests(RequestVerdict verdict, ConditionKind needs) =>
-        verdict.FailsNow && (verdict.IsSustained || (verdict.Fails && analysis.Memory.PagesAtOnce))
-            ? Create(PageTrigger.RequestsFail, PageKey.Measured, needs) with
-            {
-                MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),
-                IsAboutReads = needs == ConditionKind.ReadRequestsFail,
-            }
-            : null;
+    private static TimeSpan GetSettleTime(PageCandidate sign) => sign.IsSettled ? default : SettleTime;
+
+    private PageCandidate? FindInRequests(RequestVerdict verdict, ConditionKind needs)
+    {
+        if (!verdict.FailsNow || !(verdict.IsSustained || (verdict.Fails && analysis.Memory.PagesAtOnce)))
+        {
+            return null;
+        }
+        var sign = Create(PageTrigger.RequestsFail, PageKey.Measured, needs);
+        return sign with
+        {
+            MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),
+            IsAboutReads = needs == ConditionKind.ReadRequestsFail,
+            IsSettled = verdict.KeepsFailing(entirely: sign.Key.Kind == PageKind.AllClientsFail),
+        };
+    }
 
     private PageCandidate? FindInCanary()
     {

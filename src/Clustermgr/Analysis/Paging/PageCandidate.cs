@@ -18,6 +18,10 @@ internal sealed record PageCandidate(
 
     public bool IsAboutReads { get; init; }
 
+    /// <summary>Whether the evidence itself shows that the fault is steady. Batches of requests need this: they
+    /// are seen too briefly to fill a timer.</summary>
+    public bool IsSettled { get; init; }
+
     public Subject Subject { get; init; } = Subject.Cluster;
 
     /// <summary>The details. If no cause is known, the first sentence is the title.</summary>
