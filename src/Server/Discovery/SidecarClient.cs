@@ -1,3 +1,4 @@
+using System.Security.Authentication;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Clustermgr.Client;
@@ -96,7 +97,7 @@ internal sealed class SidecarClient(TimeProvider time)
         }
         catch (HttpRequestException e)
             when (e.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden
-                || e.HttpRequestError == HttpRequestError.SecureConnectionError
+                || e.InnerException is AuthenticationException { InnerException: not IOException }
             )
         {
             _refusedAt[exporter] = time.GetTimestamp();

@@ -1,3 +1,4 @@
+using System.Security.Authentication;
 using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Discovery;
 
@@ -35,5 +36,27 @@ public sealed class SidecarClientTests
         );
 
         Assert.Equal(state, record?.State);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task ARefusedCertificatePausesTheQueriesButABrokenHandshakeDoesNot(bool isRefused)
+    {
+        Exception cause = isRefused ? new AuthenticationException() : new IOException("reset");
+        using var peer = new ThrowingHandler(
+            new HttpRequestException(HttpRequestError.SecureConnectionError, "TLS", cause)
+        );
+        var client = new SidecarClient(new FakeTimeProvider());
+
+        await client.ReadAsync(
+            SidecarHandler.OwnUrl,
+            "prod",
+            new(2, "cm-2", "http://127.0.0.1:9998"),
+            peer,
+            TestContext.Current.CancellationToken
+        );
+
+        Assert.Equal(isRefused, client.WasRefused);
     }
 }
