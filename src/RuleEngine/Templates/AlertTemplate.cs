@@ -1,8 +1,13 @@
+using System.Collections.Concurrent;
+
 namespace ClustermgrExporter.RuleEngine.Templates;
 
 /// <summary>An annotation or label template: a subset of Go templates, with the functions of Prometheus.</summary>
 internal sealed partial class AlertTemplate
 {
+    /// <summary>Most rules repeat the same long templates. Sharing them saves megabytes in each sidecar.</summary>
+    private static readonly ConcurrentDictionary<string, AlertTemplate> Parsed = [];
+
     private readonly Node[] _nodes;
 
     private AlertTemplate(Node[] nodes, string text)
@@ -49,7 +54,7 @@ internal sealed partial class AlertTemplate
     {
         try
         {
-            return Parse(text);
+            return Parsed.GetOrAdd(text, Parse);
         }
         catch (FormatException e)
         {
