@@ -186,11 +186,12 @@ internal static class UiMessages
         Of($"member up again as node {node}; it was down for {time} (last error: {outcome})");
 
     public static Message MemberStillDown(string? time, string reason) =>
-        Of($"member still down after {time}, now {reason}");
+        Of($"member still down after {time}; the error has changed to {reason}");
 
-    public static Message MemberNeverUp(string reason) => Of($"member down from the start, {reason}");
+    public static Message MemberNeverUp(string reason) => Of($"member down since the first poll; {reason}");
 
-    public static Message MemberWentDown(string time, string reason) => Of($"member down after {time} up, {reason}");
+    public static Message MemberWentDown(string time, string reason) =>
+        Of($"member down after being up for {time}; {reason}");
 
     public static Message UnknownField(string path) => Of($"its /stat response has an unknown field, {path}");
 
@@ -252,7 +253,7 @@ internal static class UiMessages
     public static Message MemberDoesNotAnswer => Of($"the member does not answer");
     public static Message NotPolledInTime => Of($"not every member could be polled in time");
 
-    public static Message PageIsHeld(string page) => Of($"the page {page} is held: its end has not been seen");
+    public static Message PageIsHeld(string page) => Of($"the page {page} is held: no recovery has been seen");
 
     public static Message RulesNotEvaluated => Of($"the alert rules were not evaluated yet");
 

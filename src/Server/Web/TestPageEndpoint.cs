@@ -30,7 +30,7 @@ internal sealed class TestPageEndpoint(ServerOptions options, ClusterRegistry re
         {
             return RefuseAsync(
                 StatusCodes.Status403Forbidden,
-                "only who may reload the exporter can raise a test page"
+                "a test page needs the permission to reload the exporter"
             );
         }
         var name = $"{context.Request.Query["cluster"]}";

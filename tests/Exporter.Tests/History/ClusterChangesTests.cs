@@ -10,12 +10,12 @@ public sealed class ClusterChangesTests
     {
         var up = Healthy();
         var down = up.Fails(2, Outcome.Refused, at: 65);
-        Assert.Equal(["member c: member down after 1m5s up, refused: as seen"], DescribeChanges(up, down));
+        Assert.Equal(["member c: member down after being up for 1m5s; refused: as seen"], DescribeChanges(up, down));
         Assert.Equal([], DescribeChanges(down, down.Fails(2, Outcome.Refused, at: 70)));
         Assert.Equal([], DescribeChanges(down, down.Fails(2, Outcome.Timeout, at: 70)));
         var hung = down.Fails(2, Outcome.Timeout, at: 70, times: 2);
         Assert.Equal(
-            ["member c: member still down after 15s, now timeout: as seen"],
+            ["member c: member still down after 15s; the error has changed to timeout: as seen"],
             DescribeChanges(hung, hung.Fails(2, Outcome.Timeout, at: 80))
         );
         Assert.Equal(
@@ -46,7 +46,7 @@ public sealed class ClusterChangesTests
     [Fact]
     public void MemberThatNeverRespondedIsReportedAsDownFromTheStart() =>
         Assert.Equal(
-            ["member a: member down from the start, dns: as seen"],
+            ["member a: member down since the first poll; dns: as seen"],
             DescribeChanges(Of("a"), Of("a").Fails(0, Outcome.Dns))
         );
 

@@ -50,7 +50,7 @@ public sealed class ChangeLogTests
 
         Assert.Collection(
             LinesContaining("member "),
-            line => Assert.Matches("^Warning: member down after 2[0-9]m[0-9]+s up, refused: .*[^s]$", line),
+            line => Assert.Matches("^Warning: member down after being up for 2[0-9]m[0-9]+s; refused: .*[^s]$", line),
             line =>
                 Assert.Matches(
                     @"^Information: member up again as node 3; it was down for [0-9]+s \(last error: refused\)$",

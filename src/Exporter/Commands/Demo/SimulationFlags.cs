@@ -22,7 +22,7 @@ internal sealed class SimulationFlags
     public SimulationFlags(bool severalClusters)
     {
         _scenario.Description =
-            $"What happens (default: healthy): {string.Join(", ", Scenario.All.Select(scenario => scenario.Name))}. "
+            $"The incident (default: healthy): {string.Join(", ", Scenario.All.Select(scenario => scenario.Name))}. "
             + $"{(severalClusters ? "Repeat it for more clusters. " : "")}Example: --scenario=leader-lost";
         _scenario.CompletionSources.Add([.. Scenario.All.Select(scenario => scenario.Name)]);
         All = severalClusters ? [_scenario, _clusters, _members, _seed] : [_scenario, _members, _seed];

@@ -31,7 +31,7 @@ internal static class DiskCommand
             "list",
             $"""
             Show all disks of the blobnodes as a tree of IDCs, racks and hosts: how full they are, in bytes and in
-            chunks, and how many points from the average of their IDC. A unit needs a free chunk, whatever the bytes.
+            chunks, and the difference from their IDC's average. A new unit needs a free chunk, not only free bytes.
 
             With more than {DiskListFlags.MaxDisks} disks only hosts are shown, unless a filter or --disks is given.
 

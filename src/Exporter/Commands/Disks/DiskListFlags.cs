@@ -40,8 +40,7 @@ internal sealed class DiskListFlags
 
     private readonly WordOption _sort = Flag.Word(
         "--sort=ORDER",
-        "name; used: the fullest first; or chunks: those with the largest share of chunks in use first (default: "
-            + "name).",
+        "Sort by name, or the fullest first: by bytes (used) or by chunks (default: name).",
         ["name", "used", "chunks"]
     );
 

@@ -31,7 +31,7 @@ internal static class CompletionCommand
         };
 
     private static CliCommand CreateScript(string shell, string use, string script) =>
-        CliCommand.Print(shell, $"Print the script of {shell}. Example: {use}", _ => script);
+        CliCommand.Print(shell, $"Print the completion script for {shell}. Example: {use}", _ => script);
 
     private static CliCommand CreateHidden(
         string name,

@@ -24,7 +24,7 @@ internal static class RehearseCommand
         it, it serves the metrics of the incident for your Prometheus. Either way it first prints which alerts will fire,
         and when each should reach its receiver. With --config.file the alerts are those of your site.
 
-        Exit code: 0 finished or stopped, 1 not started, or an alert was not sent that should fire, or not accepted,
+        Exit code: 0 finished or stopped, 1 not started, or an expected alert did not reach Alertmanager,
         2 invalid command line.
 
         Example: clustermgr-exporter rehearse quorum-lost --cluster=prod-z0 --alertmanager.url=http://127.0.0.1:9093

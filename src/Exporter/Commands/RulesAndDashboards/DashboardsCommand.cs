@@ -29,7 +29,7 @@ internal static partial class DashboardsCommand
             "JSON that Grafana imports, or ConfigMaps that the sidecar of its Helm chart finds (default: grafana). "
                 + "Example: --format=grafana-configmap"
         );
-        var directory = Flag.Text("--output=DIR", "Write a file for each dashboard there, in place of stdout.");
+        var directory = Flag.Text("--output=DIR", "Write one file for each dashboard into this directory.");
         return new CliCommand(
             "dashboards",
             """

@@ -19,10 +19,14 @@ internal static class RulesCommand
             "A rules file for Prometheus, or a PrometheusRule for its operator (default: prometheus). "
                 + "Example: --format=operator"
         );
-        var file = Flag.Text("--config.file=FILE", "Print the rules of this configuration of the exporter.");
+        var file = Flag.Text(
+            "--config.file=FILE",
+            "The exporter's configuration, which selects and changes the rules."
+        );
         var profile = Flag.Word(
             "--profile=NAME",
-            "compact is for new sites (default: that of --config.file, else of the file at --output, else classic).",
+            "compact (recommended) or classic "
+                + "(default: that of --config.file, else of the file at --output, else classic).",
             ["classic", "compact"]
         );
         var watchdog = Flag.Switch(

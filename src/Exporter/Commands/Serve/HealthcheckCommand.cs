@@ -21,7 +21,7 @@ internal static class HealthcheckCommand
         var authority = Flag.Text("--tls.ca-file=FILE", "PEM file with its CA certificate (default: the system's).");
         var certificate = Flag.Text(
             "--tls.cert-file=FILE",
-            "PEM file with a client certificate, where clients need one."
+            "PEM file with a client certificate, if the exporter requires one."
         );
         var key = Flag.Text("--tls.key-file=FILE", "PEM file with the certificate's key.");
         var output = OutputFlag.Create();

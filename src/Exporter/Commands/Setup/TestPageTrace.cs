@@ -125,7 +125,7 @@ internal sealed class TestPageTrace(
         {
             throw Stop(
                 "exporter",
-                "only who may reload the exporter can raise a test page",
+                "a test page needs the permission to reload the exporter",
                 "run this on the exporter's host, as a user who may write to its --storage.path; "
                     + "or start the exporter with --web.enable-lifecycle"
             );

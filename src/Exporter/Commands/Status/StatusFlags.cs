@@ -57,16 +57,19 @@ internal sealed class StatusFlags
             + "Example: --without-host=10.1.0.1:8889"
     );
 
-    private readonly Option<string[]> _withoutDisk = Flag.Texts("--without-disk=ID", "The same for a disk.");
+    private readonly Option<string[]> _withoutDisk = Flag.Texts(
+        "--without-disk=ID",
+        "Like --without-host, for a disk."
+    );
 
     private readonly Option<string[]> _withoutRack = Flag.Texts(
         "--without-rack=[IDC/]RACK",
-        "The same for all blobnodes of a rack. Example: --without-rack=z0/rack1"
+        "Like --without-host, for a whole rack. Example: --without-rack=z0/rack1"
     );
 
     private readonly Option<string[]> _withoutIdc = Flag.Texts(
         "--without-idc=IDC",
-        "The same for all blobnodes of an IDC."
+        "Like --without-host, for a whole IDC."
     );
 
     public ImmutableArray<Option> All =>
