@@ -4,11 +4,12 @@
 #   run.sh scale [--quick]
 #   run.sh check [--quick] [--record]
 #   run.sh site
-#   EXPORTER_BESIDE=PROGRAM run.sh versus
+#   EXPORTER_BESIDE=PROGRAM run.sh versus|concurrent
 #   run.sh fleet [CLUSTERS]
 # scale: measures 10,000 clusters in two shards, most without sockets, and a Prometheus that scrapes them.
 # site: measures the exporter and a Prometheus with the shipped rules for 1, 300 and 1,000 clusters.
 # versus: compares the CPU time of this build and of another release, which poll 300 clusters at the same time.
+# concurrent: measures five large scrapes at once. With EXPORTER_BESIDE, the two programs take turns.
 # check: compares measurements with bounds.json, and fails on a regression; --record updates bounds.json instead.
 # fleet: simulates 500 clusters until interrupted, for profiling an exporter that you start separately.
 # --beside: also measures a ReadyToRun build, alternating with the native release build.

@@ -1,10 +1,10 @@
 namespace ClustermgrExporter.Benchmarks.Serving;
 
-/// <summary>Measures scrape latency when five clients scrape 100,000 series at the same time, while the clusters are
+/// <summary>Measures scrape latency when five clients scrape a large fleet at the same time, while the clusters are
 /// polled every 15 s.</summary>
 internal static class ConcurrentScrapeBenchmark
 {
-    /// <summary>At about 220 series per cluster, this gives 100,000 series.</summary>
+    /// <summary>This gives about 150,000 series.</summary>
     private const int Clusters = 455;
 
     private const int Scrapers = 5;
@@ -15,53 +15,56 @@ internal static class ConcurrentScrapeBenchmark
     {
         await using var fleet = await SimulatedFleet.StartAsync(Clusters, "poll_interval: 15s\n");
         await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
-        await exporter.ReadyAsync(TimeSpan.FromSeconds(60), ct);
+        await using var other = PublishedExporter.Programs is [_, var beside]
+            ? await PublishedExporter.StartAsync(beside, fleet.Config, ct)
+            : null;
+        PublishedExporter[] exporters = other is null ? [exporter] : [exporter, other];
+        await Task.WhenAll(exporters.Select(started => started.ReadyAsync(TimeSpan.FromSeconds(60), ct)));
         await Task.Delay(TimeSpan.FromSeconds(45), ct); // warm-up: every kind of poll has run
-        var page = await exporter.ScrapeCompressedAsync(ct);
-        var series = page.AsSpan().Count('\n') - page.Split('\n').Count(line => line.StartsWith('#'));
-        Report.Line(
-            $"\n{series} series of {Clusters} clusters, {Scrapers} scrapes at once, a second between two times:"
-        );
+        Report.Line($"\n{Clusters} clusters, {Scrapers} scrapes at once, a second between two times:");
         foreach (var coding in new[] { "gzip", "identity" })
         {
-            var waited = await ScrapeAsync(exporter.Metrics, coding, times: quick ? 40 : 200, ct);
-            Report.Line(
-                $"{coding}: median {waited.At(0.5):0.0} ms, p99 {waited.At(0.99):0.0} ms, most {waited.At(1):0.0} ms "
-                    + $"of {waited.Count} scrapes of {waited.Bytes} bytes"
-            );
+            foreach (var (index, waited) in (await ScrapeAsync(exporters, coding, times: quick ? 40 : 200, ct)).Index())
+            {
+                var page = await exporters[index].ScrapeCompressedAsync(ct);
+                var series = page.Split('\n').Count(line => line is [not '#', ..]);
+                Report.Line(
+                    $"{PublishedExporter.Programs[index]}, {series} series, {coding}: median {waited.At(0.5):0.0} ms, "
+                        + $"p99 {waited.At(0.99):0.0} ms, most {waited.At(1):0.0} ms "
+                        + $"of {waited.Count} scrapes of {waited.Bytes} bytes"
+                );
+            }
         }
         return true;
     }
 
-    private static async Task<Latencies> ScrapeAsync(Uri metrics, string coding, int times, CancellationToken ct)
+    /// <summary>The exporters take turns, so that the load of the machine affects them equally.</summary>
+    private static async Task<List<Latencies>> ScrapeAsync(
+        PublishedExporter[] exporters,
+        string coding,
+        int times,
+        CancellationToken ct
+    )
     {
-        // Each scraper has its own connection, like separate Prometheus servers.
-        var clients = Enumerable
-            .Range(0, Scrapers)
-            .Select(_ => new HttpClient(new SocketsHttpHandler { AutomaticDecompression = DecompressionMethods.None }))
-            .ToList();
-        try
+        // Concurrent requests use separate connections, like separate Prometheus servers.
+        using var client = new HttpClient();
+        var measured = exporters.Select(_ => new Latencies()).ToList();
+        await Task.WhenAll(exporters.Select(ScrapeAtOnceAsync)); // open connections
+        for (var time = 0; time < times; time++)
         {
-            var latencies = new Latencies();
-            await Task.WhenAll(clients.Select(client => ScrapeAsync(client, metrics, coding, ct))); // open connections
-            for (var time = 0; time < times; time++)
+            foreach (var (exporter, latencies) in exporters.Zip(measured))
             {
                 await Task.Delay(Pause, ct);
-                foreach (
-                    var (took, bytes) in await Task.WhenAll(
-                        clients.Select(client => ScrapeAsync(client, metrics, coding, ct))
-                    )
-                )
+                foreach (var (took, bytes) in await ScrapeAtOnceAsync(exporter))
                 {
                     latencies.Add(took, bytes);
                 }
             }
-            return latencies;
         }
-        finally
-        {
-            clients.ForEach(client => client.Dispose());
-        }
+        return measured;
+
+        Task<(TimeSpan Took, long Bytes)[]> ScrapeAtOnceAsync(PublishedExporter exporter) =>
+            Task.WhenAll(Enumerable.Range(0, Scrapers).Select(_ => ScrapeAsync(client, exporter.Metrics, coding, ct)));
     }
 
     private static async Task<(TimeSpan Took, long Bytes)> ScrapeAsync(
