@@ -128,7 +128,9 @@ public sealed class StoryTests
         // Each member is logged once, not at every poll.
         Assert.Equal(
             3,
-            replayed.LogLines.Count(line => line.Line.Contains("down from the start, auth:", StringComparison.Ordinal))
+            replayed.LogLines.Count(line =>
+                line.Line.Contains("down since the first poll; auth:", StringComparison.Ordinal)
+            )
         );
         Assert.Equal(3, replayed.LogLines.Count);
     }
