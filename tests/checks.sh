@@ -174,8 +174,8 @@ run_tests() {
   shift
   # Simulated incidents allocate heavily: with the default size of generation 0, garbage collection takes an eighth of the
   # time. Turning off W^X (write xor execute) speeds up the JIT compiler. Filters see the trait of a single row only if
-  # theories are enumerated first.
-  DOTNET_GCgen0size=0x4000000 DOTNET_EnableWriteXorExecute=0 \
+  # theories are enumerated first. Idle threads do not spin, because other test programs need the cores.
+  DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 DOTNET_GCgen0size=0x4000000 DOTNET_EnableWriteXorExecute=0 \
     "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net10.0/$project.dll" -noColor -preEnumerateTheories -result-xml "$logs/$project.xml" "$@"
 }
 

@@ -36,7 +36,8 @@ else
   check "build, with warnings as errors" await build || finish
   DOTNET_TieredPGO=0 start Clustermgr.Tests run_tests Clustermgr.Tests
   start Exporter.Tests run_long_tests -trait- Run=release
-  DOTNET_TieredPGO=0 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
+  # These processes mostly wait, so optimizing their code would take more CPU than it saves.
+  DOTNET_TC_CallCountThreshold=4000 DOTNET_TieredPGO=0 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait Run=always
 fi
 check "formatting" await formatting
 count_tests Clustermgr.Tests

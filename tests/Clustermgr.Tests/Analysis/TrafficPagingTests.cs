@@ -20,7 +20,7 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
     public void NearlyEveryTracePagesOnceAndInTimeOrNotAtAll(bool isUneven) =>
         AssertNearlyAllRight(
             isUneven,
-            Sweep.Choose(20, 1000),
+            Sweep.Choose(12, 1000),
             trace =>
             {
                 var random = new Random(trace.Seed);

@@ -117,8 +117,8 @@ public sealed class AdviceTests
 
     [Theory]
     [InlineData("repaired")]
-    [InlineData("dropped")]
-    [InlineData("broken")]
+    [InlineData("dropped", Traits = ["Run", "release"])]
+    [InlineData("broken", Traits = ["Run", "release"])]
     public void RemediationDoesNotStartAHostWithoutDisksInUse(string state)
     {
         var analysis = Play(
@@ -212,8 +212,13 @@ public sealed class AdviceTests
 
     [Theory]
     [InlineData("process 1 hung", "hosts_down", "RestartBlobnode 10.1.0.1:8889")]
-    [InlineData("process PROXY hung z1", "proxies_down", "RestartProxy 10.3.1.1:9600")]
-    [InlineData("process SCHEDULER hung z1", "service_down", "RestartScheduler 10.2.1.1:9800")]
+    [InlineData("process PROXY hung z1", "proxies_down", "RestartProxy 10.3.1.1:9600", Traits = ["Run", "release"])]
+    [InlineData(
+        "process SCHEDULER hung z1",
+        "service_down",
+        "RestartScheduler 10.2.1.1:9800",
+        Traits = ["Run", "release"]
+    )]
     public void RemediationRestartsAnExpiredProcessWhenProbesAreBlocked(string fault, string cause, string step) =>
         Assert.Contains(step, GetSteps(Play("9:00", $"0:00 firewall reject; 3:00 {fault}", "jobs=2"), cause));
 

@@ -249,7 +249,7 @@ public sealed class CompactRulesTests
         Assert.Equal(pages, timeline.Pages.Count(page => page.Alert == "DiskBroken"));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void ADelayOfTheClassicDiskBrokenDoesNotTurnItOff()
     {
         var rules = new AlertRules(

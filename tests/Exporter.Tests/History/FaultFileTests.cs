@@ -6,8 +6,8 @@ public sealed class FaultFileTests
 {
     [Theory]
     [InlineData("io 5 corrupt", "inspect 5 reset", "disk_corrupt")]
-    [InlineData("io 5 hung", "process 2 nometrics", "disk_hung")]
-    [InlineData("io 5 hung", "io 5 none", null)]
+    [InlineData("io 5 hung", "process 2 nometrics", "disk_hung", Traits = ["Run", "release"])]
+    [InlineData("io 5 hung", "io 5 none", null, Traits = ["Run", "release"])]
     public async Task AVerdictSurvivesARestartUntilAMeasurementClearsIt(string fault, string meanwhile, string? cause)
     {
         using var recorded = new RecordedCluster();

@@ -27,7 +27,7 @@ public sealed class IncidentRecorderTests : IDisposable
         GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/timeline.md", IncidentMarkdown.Format(incident));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void OldBrokenDiskAndALaterQuorumLossAreSeparateIncidents()
     {
         _recorded.Run(240, "disk 5 broken");
@@ -114,7 +114,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Equal(StatusLevel.Ticket, VerdictText.GetLevel(status));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public async Task ClientImpactIsAccurateToACanaryIntervalAcrossARestart()
     {
         var failed = _recorded.Now;

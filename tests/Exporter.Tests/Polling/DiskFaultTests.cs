@@ -162,7 +162,7 @@ public sealed class DiskFaultTests : SimulatedPolling
         Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskHung.No));
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void AHungDiskAmong600BlobnodesIsNamedWithinThreeMinutes()
     {
         Start(new() { BlobnodesPerIdc = 200, DisksPerBlobnode = 2 });

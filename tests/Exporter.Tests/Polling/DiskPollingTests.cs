@@ -32,7 +32,7 @@ public sealed class DiskPollingTests
 
     /// <summary>Repaired disks stay registered forever, so after some years they exceed the exporter's limit on listed
     /// disks.</summary>
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void AmongHundredsOfReplacedDisksTheOneThatIsNotReplacedIsFound()
     {
         using var cluster = new SimulatedCluster(

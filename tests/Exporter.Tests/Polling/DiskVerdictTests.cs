@@ -64,9 +64,9 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData(ServerVersion.V35, "process 2 nometrics", "HTTP 500")]
-    [InlineData(ServerVersion.Master, "process 2 nometrics", "HTTP 500")]
-    [InlineData(ServerVersion.Master, "process 2 signin", "has no counters of the disk")]
-    [InlineData(ServerVersion.Master, "firewall reject", "its blobnode does not respond")]
+    [InlineData(ServerVersion.Master, "process 2 nometrics", "HTTP 500", Traits = ["Run", "release"])]
+    [InlineData(ServerVersion.Master, "process 2 signin", "has no counters of the disk", Traits = ["Run", "release"])]
+    [InlineData(ServerVersion.Master, "firewall reject", "its blobnode does not respond", Traits = ["Run", "release"])]
     public void OnlyAMeasurementClearsAHungDisk(ServerVersion version, string obstacle, string reason)
     {
         Start(new() { Version = version });
@@ -81,8 +81,8 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData("slow", "signin", "disk_slow")]
-    [InlineData("damaged", "signin", "shards_fail")]
-    [InlineData("damaged", "nometrics", "shards_fail")]
+    [InlineData("damaged", "signin", "shards_fail", Traits = ["Run", "release"])]
+    [InlineData("damaged", "nometrics", "shards_fail", Traits = ["Run", "release"])]
     public void OnlyAMeasurementClearsAnyOtherVerdict(string fault, string obstacle, string cause)
     {
         Start(new());

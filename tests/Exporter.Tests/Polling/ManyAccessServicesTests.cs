@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Tests.Polling;
 
 public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [InlineData(100, "service ACCESS off")]
     [InlineData(100, "process ACCESS stranded", Traits = ["Run", "release"])]
     [InlineData(256, "process ACCESS hung", Traits = ["Run", "release"])]

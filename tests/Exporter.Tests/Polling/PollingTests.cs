@@ -314,7 +314,7 @@ public sealed class PollingTests
         Assert.Empty(polled.Analysis.Evaluated().Alerts);
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void PollsOfAThousandClustersAreSpreadOverTheInterval()
     {
         var polled = new PollingFixture

@@ -34,7 +34,7 @@ public sealed class SparedSwitchTests : IDisposable
 
     public void Dispose() => _cluster.Dispose();
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
     public void SwitchesEnabledInTheSchedulerAreReadEveryFiveMinutesAndOthersEveryRound()
     {
         var polled = Polled();

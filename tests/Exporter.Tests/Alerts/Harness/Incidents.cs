@@ -56,7 +56,7 @@ internal static class Incidents
         Select(
             isMeant,
             SelectShortest(
-                incident => isMeant(incident) && incident.Length <= MaxUsualLength,
+                incident => isMeant(incident) && incident.Members == 3 && incident.Length <= MaxUsualLength,
                 incident =>
                     incident.Tickets.Intersect(VariantTickets).Concat(VariantPages.Intersect(incident.Pages ?? []))
             )

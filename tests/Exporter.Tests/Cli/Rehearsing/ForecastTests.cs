@@ -15,10 +15,9 @@ public sealed class ForecastTests(ITestOutputHelper output)
     private static readonly TimeSpan LabelOffset = TimeSpan.FromSeconds(2.5);
 
     /// <summary>Four representative scenarios, or all of them if INCIDENT is set, as tests/release.sh does.</summary>
-    public static TheoryData<string> Scenarios =>
-        !Sweep.IsOn ? ["quorum-lost"] : [.. Scenario.All.Select(scenario => scenario.Name)];
+    public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name)];
 
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [MemberData(nameof(Scenarios))]
     public async Task ForecastPredictsTheAlertsOfTheRulesAndTheirTiming(string name)
     {
