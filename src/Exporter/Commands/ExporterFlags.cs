@@ -23,7 +23,7 @@ internal sealed class ExporterFlags(
 
     private readonly Option<string> _authority = Flag.Text(
         $"--{server}.ca-file=FILE",
-        $"PEM file with its CA certificate (default: the system's)."
+        "PEM file with its CA certificate (default: the system's)."
     );
 
     private readonly LoginFlags _login = new(server, namesToken: server != "exporter");

@@ -16,7 +16,7 @@ internal sealed class LoginFlags(string server, bool namesToken = false)
 
     private readonly Option<string> _file = Flag.Text(
         $"--{server}.password-file=FILE",
-        $"File with the password or token."
+        "File with the password or token."
     );
 
     private readonly Option<string> _variable = Flag.Text(
@@ -26,7 +26,7 @@ internal sealed class LoginFlags(string server, bool namesToken = false)
 
     private readonly Option<string> _token = Flag.Text(
         $"--{server}.bearer-token-file=FILE",
-        $"File with a bearer token."
+        "File with a bearer token."
     );
 
     public ImmutableArray<Option> All => namesToken ? [_user, _file, _variable, _token] : [_user, _file, _variable];

@@ -22,8 +22,8 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
 
     public long? Used { get; init; }
 
-    /// <summary>The host and port of the blobnode, without the scheme.</summary>
     internal DateTimeOffset? CreatedAt { get; init; }
 
+    /// <summary>The host and port of the blobnode, without the scheme.</summary>
     internal string HostName => Host.Split("://")[^1];
 }

@@ -25,7 +25,7 @@ internal sealed class ServeFlags
 
     private readonly Option<string> _storage = Flag.Text(
         "--storage.path=DIR",
-        "Directory that keeps alerts, incidents and the peers of a sidecar across restarts " + "(default: none)."
+        "Directory that keeps alerts, incidents and the peers of a sidecar across restarts (default: none)."
     );
 
     private readonly Option<bool> _check = new("--config.check")
