@@ -46,12 +46,8 @@ public sealed class OnCallTests
         using var folder = new TempFolder();
         await ExternalTool.RunAsync("chgrp", ["12345", folder.Path], null, Ct);
 
-        var result = await ExporterProcess.RunAsync(
-            ["init", string.Join(',', cluster.Members), $"--output={folder.Path}"],
-            Ct
-        );
+        await ExporterProcess.InitAsync(string.Join(',', cluster.Members), folder.Path, Ct);
 
-        Assert.True(result.Exit == 0, $"{result}");
         Assert.Equal(
             "",
             (await ExternalTool.RunAsync("find", [folder.Path, "-not", "-gid", "12345"], null, Ct)).Output

@@ -152,16 +152,8 @@ public sealed class QuickStartTests
         using var folder = new TempFolder();
         var port = await FreePorts.FindAsync(3);
         await using var cluster = ProgramUnderTest.Start(["simulate", $"--listen=127.0.0.1:{port}"]);
-        string[] init = ["init", $"127.0.0.1:{port + 1}", $"--output={folder.Path}"];
-        (int Exit, string, string) last = default;
 
-        await Eventually.HoldsAsync(
-            AlertChain.Patience,
-            "the cluster has started, and init succeeds",
-            async stop => (last = await ExporterProcess.RunAsync(init, stop)).Exit == 0,
-            () => last,
-            Ct
-        );
+        await ExporterProcess.InitAsync($"127.0.0.1:{port + 1}", folder.Path, Ct);
 
         Assert.Matches(
             $"(?s):{port}.*:{port + 1}.*:{port + 2}",

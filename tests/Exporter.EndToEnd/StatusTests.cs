@@ -22,7 +22,7 @@ public sealed class StatusTests
         await using var cluster = Started();
 
         var (exit, output, error) = await ExporterProcess.RunAsync(
-            ["status", $"--clustermgr.url=http://{cluster.Label(2)}"],
+            ["status", $"--clustermgr.url=http://{cluster.Label(2)}", "--clustermgr.timeout=30s"],
             Ct
         );
 
@@ -53,6 +53,7 @@ public sealed class StatusTests
                 "status",
                 .. cluster.Flags,
                 "--clustermgr.auth.secret-env=CM_SECRET",
+                "--clustermgr.timeout=30s",
                 "--watch=200ms",
                 $"--output={format}",
             ],

@@ -158,6 +158,15 @@ public sealed class DashboardClusters : IAsyncLifetime
                 + $"[{string.Join(", ", _exporters.Select(exporter => $"'{exporter.Metrics.Authority}'"))}] }}] }}\n",
             ct
         );
+        await Eventually.HoldsAsync(
+            ExporterProcess.Patience,
+            "every exporter has been scraped",
+            async stop =>
+                (await Prometheus.QueryAsync("last_over_time(clustermgr_exporter_url_info[1h])", stop)).Count
+                == _exporters.Count,
+            () => Prometheus.Child,
+            ct
+        );
     }
 
     public async ValueTask DisposeAsync()

@@ -122,6 +122,19 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
         );
     }
 
+    /// <summary>Repeats init until it succeeds, because a busy cluster can miss its fixed timeout.</summary>
+    public static Task InitAsync(string members, string output, CancellationToken ct)
+    {
+        (int Exit, string, string) last = default;
+        return Eventually.HoldsAsync(
+            AlertChain.Patience,
+            "init succeeds",
+            async stop => (last = await RunAsync(["init", members, $"--output={output}"], stop)).Exit == 0,
+            () => last,
+            ct
+        );
+    }
+
     /// <summary>Waits until /-/ready succeeds, which means that the first poll of every member has finished or
     /// failed.</summary>
     public Task ReadyAsync(CancellationToken ct) =>
