@@ -63,6 +63,10 @@ public sealed class FailingClientsTests
         "AllClientsFail all proxies 3, AllClientsFail requests 12",
         Traits = ["Run", "release"]
     )]
+    [InlineData(
+        "1:00 service ACCESS off z0; 1:30 service ACCESS off z2; 3:00 process ACCESS stranded z1",
+        "SomeClientsFail 10.4.0.1:9500 3, SomeClientsFail 10.4.2.1:9500 3, AllClientsFail requests 5"
+    )]
     public void EachChangeForTheWorsePages(string steps, string expected)
     {
         var pages = Play(16, steps).GetSentPages(Matrix.Compact).OrderBy(page => page.From).ToList();

@@ -150,9 +150,13 @@ public sealed class ClientRequests
         && Counted.Any(other => GetVerdicts(other).Writes.IsFresh);
 
     /// <summary>Whether writes or reads fail through this service, while the other services together work. If those
-    /// fail too, so does the sum of all, which is one page.</summary>
+    /// fail too or are dead, the sum of all fails, which is one page.</summary>
     public bool FailsAlone(AccessRecord access)
     {
+        if (Counted.All(other => other.Name == access.Name))
+        {
+            return false;
+        }
         var (writes, reads) = GetVerdicts(access);
         return (writes.Fails && DoOthersWork(access, traffic => traffic.Writes))
             || (reads.Fails && DoOthersWork(access, traffic => Classify(traffic).AnsweredReads));
