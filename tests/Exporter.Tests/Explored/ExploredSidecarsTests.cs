@@ -39,6 +39,14 @@ public sealed class ExploredSidecarsTests
         ("no-blobnodes", "heal"),
     ];
 
+    [Fact, Trait("Run", "release")]
+    public void AMemberThatIsCutOffForTwoHoursOpensNoPageAboutRunningHosts()
+    {
+        var run = new Run(1798770737);
+
+        Assert.True((run.FindMissedPage() ?? run.FindWrongPage()) is null, $"{run}");
+    }
+
     [Fact]
     public void NoPageIsMissedAndNearlyNoneIsFalseOrRepeated()
     {

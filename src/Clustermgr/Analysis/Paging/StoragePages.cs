@@ -55,16 +55,27 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
             .SelectMany(GetPlaces)
             .ToHashSet();
         var counts = failed.SelectMany(GetPlaces).CountBy(place => place).ToDictionary();
+
+        // An unreachable member may only be partitioned, and then loses the heartbeats of hosts that are healthy.
+        var mayLoseHeartbeats = analysis.Raft.Members.Any(member => member.IsHostDown);
         return failed
-            .Select(host =>
+            .GroupBy(host =>
                 Choose(
                     new(PageKind.HostsDown, host.Name, host.Url),
                     GetPlaces(host),
                     place => counts[place] > 1 && !working.Contains(place)
                 )
             )
-            .Distinct()
-            .Select(key => candidate with { Key = key, Incident = incident.Narrow(new(Host: key.Host)) ?? incident });
+            .Select(hosts =>
+                candidate with
+                {
+                    Key = hosts.Key,
+                    Incident = incident.Narrow(new(Host: hosts.Key.Host)) ?? incident,
+                    MayOpen =
+                        candidate.MayOpen
+                        && !(mayLoseHeartbeats && hosts.All(host => host.Liveness == Liveness.Disconnected)),
+                }
+            );
 
         PageKey[] GetPlaces(HostState host) =>
             [
