@@ -45,8 +45,8 @@ public sealed record ClientAnalysis(
             )
         select access;
 
-    /// <summary>Whether requests fail through several access services, one of which has a working proxy. A
-    /// faulty access service or proxy cannot be the reason for that.</summary>
+    /// <summary>Whether requests fail through an access service with a working proxy, while the other services fail
+    /// too or are dead. One faulty access service or proxy cannot explain that.</summary>
     public bool FailsElsewhere => FindFailingWithProxy(Services, Requests).Any(access => !Requests.FailsAlone(access));
 
     /// <summary>Whether the only sign of a fault is dead addresses from DNS, which have not paged yet. DNS goes on

@@ -150,7 +150,7 @@ public sealed class ClientRequests
         && Counted.Any(other => GetVerdicts(other).Writes.IsFresh);
 
     /// <summary>Whether writes or reads fail through this service, while the other services together work. If those
-    /// fail too or are dead, the sum of all fails, which is one page.</summary>
+    /// fail too or are dead, one page covers all services.</summary>
     public bool FailsAlone(AccessRecord access)
     {
         if (Counted.All(other => other.Name == access.Name))

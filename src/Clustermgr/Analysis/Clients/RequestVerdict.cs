@@ -21,7 +21,7 @@ public sealed record RequestVerdict
     /// <summary>The seconds that tell whether some requests fail, or all.</summary>
     private const int LevelWindow = 40;
 
-    /// <summary>The seconds after which a level is more than a passing wave.</summary>
+    /// <summary>Requests that fail for this many seconds without a break are more than one wave.</summary>
     private const int SettledWindow = 120;
 
     /// <summary>Requests must succeed for this long to end a failure, because it can come in waves.</summary>
