@@ -58,6 +58,8 @@ check "every command of the Dockerfile" run_dockerfile_commands || finish
 check "units of systemd" tests/packaging/systemd.sh
 check "manifests of Kubernetes, by the published schemas" node tests/manifests/check.mjs
 check "Helm chart: linted, installed, upgraded, uninstalled" env -u EXPORTER tests/packaging/helm.sh
+check "Debian package: installed, started, upgraded, purged" tests/packaging/deb.sh
+check "release: archives, packages, tool, list of parts, made twice" "${short_lived[@]}" tests/packaging/release.sh
 # The end-to-end and dashboard tests mostly wait, but have deadlines. So only one CPU-bound job runs beside them, at the
 # lowest priority. CLUSTERMGR_TEST_SHIPPED makes the end-to-end tests fail unless they run the native program.
 CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait- Run=night
@@ -69,8 +71,6 @@ count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards
 check "promtool accepts the pages that tests made" promtool_accepts_every_page
 count_tests Exporter.EndToEnd
-check "Debian package: installed, started, upgraded, purged" tests/packaging/deb.sh
-check "release: archives, packages, tool, list of parts, made twice" "${short_lived[@]}" tests/packaging/release.sh
 check "performance, beside what was recorded" performance_gate
 slowest_classes
 finish

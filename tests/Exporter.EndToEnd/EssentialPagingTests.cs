@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Checks that a lost quorum pages through Prometheus, with shortened delays in rules and routes.</summary>
-[Trait("Run", "always")]
 public sealed class EssentialPagingTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -93,13 +93,12 @@ public sealed class TestPageTests
     }
 }
 
-[Trait("Run", "always")]
 public sealed class TestPagePermissionTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("--log.level=info", 1, HttpStatusCode.Forbidden)]
+    [InlineData("--log.level=info", 1, HttpStatusCode.Forbidden, Traits = ["Run", "always"])]
     [InlineData("--storage.path=", 0, HttpStatusCode.Forbidden)]
     [InlineData("--web.enable-lifecycle", 0, HttpStatusCode.NoContent)]
     public async Task OnlyWhoMayReloadRaisesATestPage(string flag, int exit, HttpStatusCode visitor)

@@ -19,7 +19,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Reversed, so that these tests and MatrixTests do not wait for the same cached simulation.</summary>
+    /// <summary>Reversed, so that these tests and CompactRulesTests do not wait for the same simulation.</summary>
     public static TheoryData<string> Names => [.. Incidents.Names.Select(row => row.Data).Reverse()];
 
     [Theory]

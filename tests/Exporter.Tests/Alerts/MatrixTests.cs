@@ -10,7 +10,7 @@ public sealed class MatrixTests
 
     public static TheoryData<string> Recordings => [.. RecordedIncidents.Names];
 
-    [Theory]
+    [Theory, Trait("Run", "release")]
     [MemberData(nameof(Names))]
     public void SimulatedIncidentRaisesExactlyTheExpectedAlerts(string name)
     {

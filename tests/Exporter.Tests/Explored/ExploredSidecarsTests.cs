@@ -47,12 +47,22 @@ public sealed class ExploredSidecarsTests
         Assert.True((run.FindMissedPage() ?? run.FindWrongPage()) is null, $"{run}");
     }
 
-    [Fact]
+    [Fact, Trait("Run", "release")]
+    public void HeartbeatsThatAMemberHasLostOpenNoPageWhenItReturns()
+    {
+        using var site = new SidecarSite(5, 1798770737).Play(
+            2030,
+            "129 hang 5; 383 resume 5; 188 sidecar 3 cut; 422 sidecar 3 heal; "
+                + "366 sidecar 4 cut; 1850 sidecar 4 heal"
+        );
+
+        Assert.True(site.Alerts.TrueForAll(alert => alert.Name != "HostsDown"), $"{site}");
+    }
+
+    [Fact, Trait("Run", "release")]
     public void NoPageIsMissedAndNearlyNoneIsFalseOrRepeated()
     {
-        var seeds = ExploredTests.SelectSeeds(
-            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose("1", "1-30")
-        );
+        var seeds = ExploredTests.SelectSeeds(Environment.GetEnvironmentVariable("EXPLORE") ?? "1-30");
         ConcurrentBag<(bool IsMissed, string? Mistake)> results = [];
 
         Parallel.ForEach(

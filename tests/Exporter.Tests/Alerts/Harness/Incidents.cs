@@ -37,16 +37,9 @@ internal static class Incidents
     /// <summary>The names of the incidents to test in this run.</summary>
     public static TheoryData<string> Names => SelectNames(_ => true);
 
-    /// <summary>The incidents of every run: the shortest one for each page and each ticket, and all that stay just
-    /// below a page.</summary>
-    public static HashSet<string> Usual { get; } =
-    [
-        .. SelectShortest(
-            incident => incident.Length <= MaxUsualLength || GuardsAPage(incident),
-            incident => incident.Tickets.Concat(incident.Raises.Where(IsCompactAlert)).Concat(incident.Pages ?? [])
-        ),
-        .. All.Where(incident => incident.JustBelow is { } alert && IsPage(alert)).Select(incident => incident.Name),
-    ];
+    /// <summary>The incidents of every run: all that stay just below a page, and the shortest one for each page and
+    /// each ticket that those do not raise.</summary>
+    public static HashSet<string> Usual { get; } = SelectUsual();
 
     public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) => Select(isMeant, Usual);
 
@@ -80,6 +73,20 @@ internal static class Incidents
             : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
     }
 
+    private static HashSet<string> SelectUsual()
+    {
+        var justBelow = All.Where(IsJustBelowAPage).ToList();
+        var covered = justBelow.SelectMany(GetCompactAlerts).ToHashSet();
+        return
+        [
+            .. justBelow.Select(incident => incident.Name),
+            .. SelectShortest(
+                incident => incident.Length <= MaxUsualLength || PagesWithinAnHour(incident),
+                incident => GetCompactAlerts(incident).Except(covered)
+            ),
+        ];
+    }
+
     /// <summary>Returns the name of the shortest incident for each alert.</summary>
     private static HashSet<string> SelectShortest(
         Func<AlertIncident, bool> isMeant,
@@ -92,12 +99,16 @@ internal static class Incidents
             select raising.MinBy(incident => (incident.Also is not null, incident.Length))!.Name,
         ];
 
+    private static IEnumerable<string> GetCompactAlerts(AlertIncident incident) =>
+        incident.Tickets.Concat(incident.Raises.Where(IsCompactAlert)).Concat(incident.Pages ?? []);
+
+    private static bool IsJustBelowAPage(AlertIncident incident) => incident.JustBelow is { } alert && IsPage(alert);
+
     private static bool IsCompactAlert(string alert) => Matrix.Compact.All.Any(rule => rule.ShortName == alert);
 
     /// <summary>DiskBroken does not count: most long incidents about tickets begin with a broken disk.</summary>
-    private static bool GuardsAPage(AlertIncident incident) =>
-        (incident.JustBelow is { } alert && IsPage(alert))
-        || (incident.Length <= TimeSpan.FromHours(1) && incident.Raises.Except(["DiskBroken"]).Any(IsPage));
+    private static bool PagesWithinAnHour(AlertIncident incident) =>
+        incident.Length <= TimeSpan.FromHours(1) && incident.Raises.Except(["DiskBroken"]).Any(IsPage);
 
     private static bool IsPage(string alert) =>
         AlertFiles
