@@ -60,12 +60,12 @@ check "manifests of Kubernetes, by the published schemas" node tests/manifests/c
 check "Helm chart: linted, installed, upgraded, uninstalled" env -u EXPORTER tests/packaging/helm.sh
 check "Debian package: installed, started, upgraded, purged" tests/packaging/deb.sh
 check "release: archives, packages, tool, list of parts, made twice" "${short_lived[@]}" tests/packaging/release.sh
+SWEEP=1 start Clustermgr.Tests run_tests Clustermgr.Tests
+count_tests Clustermgr.Tests
 # The end-to-end and dashboard tests mostly wait, but have deadlines. So only one CPU-bound job runs beside them, at the
 # lowest priority. CLUSTERMGR_TEST_SHIPPED makes the end-to-end tests fail unless they run the native program.
 CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait- Run=night
 start dashboards node tests/dashboards-drawn/draw.mjs
-SWEEP=1 start Clustermgr.Tests calculate run_tests Clustermgr.Tests
-count_tests Clustermgr.Tests
 CLUSTERMGR_TEST_PAGES=$pages SWEEP=1 start Exporter.Tests calculate run_long_tests
 count_tests Exporter.Tests
 check "dashboards, drawn by Grafana's components" await dashboards

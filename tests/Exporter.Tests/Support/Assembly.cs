@@ -9,11 +9,11 @@ namespace ClustermgrExporter.Tests.Support;
 public sealed class IncidentsFirst()
     : SlowestFirst(
         typeof(MatrixTests),
-        typeof(JsonReaderTests),
-        typeof(ExploredTests),
         typeof(VariantTests),
-        typeof(SendingTests),
         typeof(RestartedExporterTests),
+        typeof(ExploredTests),
+        typeof(JsonReaderTests),
+        typeof(SendingTests),
         typeof(IncidentTests),
         typeof(PromtoolTests),
         typeof(EndingAlertTests)
