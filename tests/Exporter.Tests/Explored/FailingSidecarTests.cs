@@ -43,6 +43,12 @@ public sealed class FailingSidecarTests
         "AllClientsFail. QuorumDown",
         Traits = ["Run", "release"]
     )]
+    // The last sidecar still pages when Alertmanager returns.
+    [InlineData(
+        4,
+        "30 sidecar 1 stop; 30 sidecar 2 stop; 30 sidecar 3 no-alertmanager; 40 io 5 hung; 169 sidecar 3 heal",
+        "DiskHung"
+    )]
     [InlineData(5, "40 io 5 hung; 175 sidecar 3 no-alerting", "DiskHung")]
     [InlineData(
         13,
@@ -56,6 +62,18 @@ public sealed class FailingSidecarTests
 
         var sent = site.Alerts.Where(alert => alert.IsPage).Select(page => page.Name + (page.To is null ? "" : "."));
         Assert.True(pages == string.Join(' ', sent), $"{site}");
+    }
+
+    /// <summary>A firewall can block new connections, and let the established ones to the members pass.</summary>
+    [Theory]
+    [InlineData(169)]
+    [InlineData(172, Traits = ["Run", "release"])]
+    [InlineData(176, Traits = ["Run", "release"])]
+    public void ASidecarThatReachedOnlyTheMembersPagesNobodyWhenItsNetworkReturns(int healedAt)
+    {
+        using var site = new SidecarSite().Play(240, $"40 sidecar 3 only-members; {healedAt} sidecar 3 heal");
+
+        Assert.Empty(site.Alerts);
     }
 
     [Fact]

@@ -140,7 +140,7 @@ internal sealed class SidecarSite : IDisposable
                 _cluster.Unplug((ulong)node);
                 _networkFaults[node] = fault;
                 break;
-            case "no-alertmanager" or "no-blobnodes":
+            case "no-alertmanager" or "no-blobnodes" or "only-members":
                 _networkFaults[node] = fault;
                 break;
             case "heal":
@@ -183,12 +183,13 @@ internal sealed class SidecarSite : IDisposable
                     {
                         "alone" or "dark" => url.Host != $"10.0.0.{node}",
                         "no-blobnodes" => url.Port == 8889,
+                        "only-members" => url.Port != 9998,
                         _ => false,
                     },
             };
 
         HttpMessageHandler ConnectAlertmanager() =>
-            _networkFaults.GetValueOrDefault(node) is "dark" or "no-alertmanager"
+            _networkFaults.GetValueOrDefault(node) is "dark" or "no-alertmanager" or "only-members"
                 ? new PretendedAlertmanager(_clock) { IsDown = true }.Connect()
                 : _alertmanager.Connect();
     }

@@ -41,6 +41,10 @@ internal sealed class SidecarGate
 
     private ClusterSnapshot Snapshot => _analysis.Snapshot;
 
+    /// <summary>Then nobody can overrule what this sidecar sees through a faulty network.</summary>
+    private bool HasLostAllPeers =>
+        Snapshot.Sidecars.Any(peer => peer.State == SidecarState.Gone) && !Snapshot.Sidecars.Any(peer => peer.Answers);
+
     /// <summary>A sidecar that is alone does not know what the others send.</summary>
     public bool MayResolve(string key) => !_isAlone && !_sentByPeers.Contains(key);
 
@@ -71,7 +75,7 @@ internal sealed class SidecarGate
         return message with
         {
             Sending = Choose(isSeen && !(_isAlone && key.IsInferredFromMembers)),
-            NeedsSteadyLink = _isAlone,
+            NeedsSteadyLink = _isAlone || HasLostAllPeers,
             EndsAt =
                 isUnconfirmed && message.StartsAt < wall + AlertDispatcher.Expiry
                     ? wall + AlertDispatcher.Expiry
