@@ -34,6 +34,7 @@ public sealed class CompactRulesTests
     [Theory]
     [InlineData("2:00 kill 2; 2:30 start 2; 3:30 kill 3; 4:00 start 3; 5:00 kill 1; 5:30 start 1", "canary slow")]
     [InlineData("2:00 kill 1; 9:00 start 1", "canary")]
+    [InlineData("0:30 kill 2; 6:00 start 2; 6:20 kill 3; 11:50 start 3", "")]
     [InlineData("2:00 host 1 off; 9:00 host 1 on", "canary")]
     [InlineData("2:00 service SCHEDULER off; 9:00 service SCHEDULER on", "canary jobs=2")]
     [InlineData("2:00 service PROXY off z1; 2:30 service PROXY on z1", "canary")]
