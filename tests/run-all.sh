@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks a change: installs what the tests need, builds with warnings as errors, and runs the tests.
-#   tests/run-all.sh         what CI runs; 6 to 7 minutes from a fresh clone, on two idle cores
+#   tests/run-all.sh         what CI runs; 6 to 8 minutes from a fresh clone, on two idle cores
 #   tests/run-all.sh quick   for use during development: formatting, build, and unit tests except incident simulations
 # The last line is "N passed, N failed, N skipped". The exit code is 0 only if tests ran and none failed.
 # tests/release.sh runs the remaining checks: the sweeps, packages, dashboards, the native binary and benchmarks.
