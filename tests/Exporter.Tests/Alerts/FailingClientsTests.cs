@@ -152,6 +152,17 @@ public sealed class FailingClientsTests
         Assert.InRange(second.From - first.From, 9 * 60, 12 * 60);
     }
 
+    [Fact]
+    public void ASecondCauseDoesNotPostponeThePageAboutSparseRequestsAgain()
+    {
+        const string Steps = "0:01 traffic 0.03; 1:00 failures 100; 1:00 host 1 off; 1:00 host 6 off; 9:00 use z0 1";
+
+        var pages = Play(18, Steps, "").GetSentPages(Matrix.Compact).OrderBy(page => page.From).ToList();
+
+        Assert.Equal(["HostsDown", "OutOfSpace", "AllClientsFail"], pages.Select(page => page.Alert).Distinct());
+        Assert.InRange(pages[^1].From - pages[0].From, 9 * 60, 12 * 60);
+    }
+
     [Theory]
     [InlineData("2:00 failures 100; 5:00 traffic 0; 5:10 failures 0", "")]
     [InlineData("2:00 failures 100; 5:00 traffic 0; 9:00 exporters restart", "")]

@@ -172,7 +172,9 @@ public sealed class ExploredPagesTests
                 {
                     yield return $"at {now} s, clients have failed for {patience} minutes without any page";
                 }
-                if (HaveClientsFailed(now, minutes: 15, perMinute: 2) && !IsOpen(now, "ClientsFail"))
+                // Few failures take longer to count as more than a burst, and only then does the postponement begin.
+                var isDue = HaveClientsFailed(now, 15, perMinute: 5) || HaveClientsFailed(now, 17, perMinute: 2);
+                if (isDue && !IsOpen(now, "ClientsFail"))
                 {
                     yield return $"at {now} s, clients have failed for 15 minutes without their page";
                 }

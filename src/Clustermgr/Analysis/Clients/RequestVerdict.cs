@@ -38,7 +38,9 @@ public sealed record RequestVerdict
     public bool FailsNow { get; private init; }
 
     /// <summary>Whether more than a burst has failed, and the recovery has not been seen since.</summary>
-    public bool IsSustained { get; private init; }
+    public bool IsSustained => SustainedSince is not null;
+
+    internal DateTimeOffset? SustainedSince { get; private init; }
 
     /// <summary>Whether requests succeeded within the last half minute, and none of them counts as failing.</summary>
     public bool IsFresh { get; private init; }
@@ -151,14 +153,14 @@ public sealed record RequestVerdict
         };
         if (IsFailing(reading.Count))
         {
-            return next with { IsSustained = IsSustained || next.ExceedsBurst(after: default) };
+            return !IsSustained && next.ExceedsBurst(after: default) ? next with { SustainedSince = reading.To } : next;
         }
         // After a recovery, the old failures must not turn the next stray error into a page.
         var hasRecovered =
             IsSustained
             && GetFailedShare([.. next.Readings.TakeWhile(old => reading.To - old.To < CleanAfter)])
                 < Settings.FailingShare;
-        return hasRecovered ? next with { IsSustained = false, Readings = [reading] } : next;
+        return hasRecovered ? next with { SustainedSince = null, Readings = [reading] } : next;
     }
 
     /// <summary>A reading counts for the time since the previous one, but for a burst at most. The rounding removes

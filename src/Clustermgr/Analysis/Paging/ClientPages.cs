@@ -95,11 +95,13 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             return null;
         }
         var sign = Create(PageTrigger.RequestsFail, PageKey.Measured, needs);
+        var since = verdict.SustainedSince < before.ExplainedUntil ? before.ExplainedUntil : verdict.SustainedSince;
         return sign with
         {
             MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),
             IsAboutReads = needs == ConditionKind.ReadRequestsFail,
             IsSettled = verdict.KeepsFailing(entirely: sign.Key.Kind == PageKind.AllClientsFail),
+            IsOverdue = analysis.Snapshot.At - since >= Pager.Postponement,
         };
     }
 

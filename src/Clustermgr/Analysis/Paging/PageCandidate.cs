@@ -22,6 +22,9 @@ internal sealed record PageCandidate(
     /// are seen too briefly to fill a timer.</summary>
     public bool IsSettled { get; init; }
 
+    /// <summary>Whether the evidence itself shows that the fault has outlasted any postponement.</summary>
+    public bool IsOverdue { get; init; }
+
     public Subject Subject { get; init; } = Subject.Cluster;
 
     /// <summary>The details. If no cause is known, the first sentence is the title.</summary>

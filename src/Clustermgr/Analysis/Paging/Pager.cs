@@ -113,7 +113,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
     }
 
     private bool IsPostponed(PageCandidate fault, List<Page> open) =>
-        fault.Key.IsAboutImpact
+        fault is { Key.IsAboutImpact: true, IsOverdue: false }
         && open.Exists(page => Postpones(page) && !(fault.IsAboutReads && page.Key.Kind == PageKind.OutOfSpace));
 
     /// <summary>A faulty proxy or access service does not explain requests that fail through another one. A page
