@@ -123,6 +123,11 @@ public sealed class ExploredSidecarsTests
             var from = random.Next(70, 240);
             _ofCluster = new(page, from, from + random.Next(Patience + 10, 360), members);
             AddSteps(_ofCluster, begin, end);
+            if (page == "DiskBroken")
+            {
+                // A cluster refuses the change during an election, so it is tried again.
+                AddSteps(_ofCluster with { From = from + Grace, To = _ofCluster.To + Grace }, begin, end);
+            }
 
             // The status of a disk cannot change without a quorum.
             var count = page == "DiskBroken" ? _nodes.Length / 2 : random.Next(1, (_nodes.Length / 2) + 2);
