@@ -22,7 +22,7 @@ internal sealed record PageCandidate(
     /// are seen too briefly to fill a timer.</summary>
     public bool IsSettled { get; init; }
 
-    /// <summary>Whether the evidence itself shows that the fault has outlasted any postponement.</summary>
+    /// <summary>Whether requests have failed for so long that no cause may postpone their page any further.</summary>
     public bool IsOverdue { get; init; }
 
     public Subject Subject { get; init; } = Subject.Cluster;

@@ -41,7 +41,7 @@ internal sealed class SidecarGate
 
     private ClusterSnapshot Snapshot => _analysis.Snapshot;
 
-    /// <summary>Then nobody can overrule what this sidecar sees through a faulty network.</summary>
+    /// <summary>Without peers, nobody can overrule what this sidecar sees through a faulty network.</summary>
     private bool HasLostAllPeers =>
         Snapshot.Sidecars.Any(peer => peer.State == SidecarState.Gone) && !Snapshot.Sidecars.Any(peer => peer.Answers);
 
