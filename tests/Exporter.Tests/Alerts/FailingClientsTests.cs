@@ -204,6 +204,19 @@ public sealed class FailingClientsTests
             Play(26, "1:00+5:00*5 failures 100; 3:00+5:00*5 failures 0").GetSentPages(Matrix.Compact).Count
         );
 
+    [Fact, Trait("Run", "release")]
+    public void AHostWhoseShardsFailInWavesPagesOnce()
+    {
+        int[] disks = [1, 16, 31];
+        var waves = disks.Select(disk => $"1:46+1:00*11 io {disk} hung; 2:16+1:00*11 io {disk} none");
+
+        var pages = Play(17, $"0:00 traffic 1; {string.Join("; ", waves)}", "beside").GetSentPages(Matrix.Compact);
+
+        var ofHosts = pages.FindAll(page => page.Alert == "HostsDown");
+        Assert.Equal(disks.Length, ofHosts.Count);
+        Assert.All(ofHosts, page => Assert.InRange(page.To ?? 0, 13 * 60, 15 * 60));
+    }
+
     /// <summary>The history takes the end of an outage from this answer.</summary>
     [Fact]
     public void ClientsCanWriteAMinuteAfterALongOutageDespiteBackgroundErrors() =>

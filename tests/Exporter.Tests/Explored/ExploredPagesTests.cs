@@ -72,7 +72,9 @@ public sealed class ExploredPagesTests
                 var run = new Run((int)seed);
                 if (run.FindMistakes().FirstOrDefault() is { } mistake)
                 {
-                    mistakes.Add($"EXPLORE={seed}: {mistake}\n  {run}");
+                    var report = $"EXPLORE={seed}: {mistake}\n  {run}";
+                    mistakes.Add(report);
+                    ExploredTests.Report(report);
                 }
                 Interlocked.Increment(ref played);
             }

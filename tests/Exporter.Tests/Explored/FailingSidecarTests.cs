@@ -43,6 +43,8 @@ public sealed class FailingSidecarTests
         "AllClientsFail. QuorumDown",
         Traits = ["Run", "release"]
     )]
+    // An election must not revive a page that the others have overruled.
+    [InlineData(4, "40 sidecar 3 alone; 130 sidecar 3 heal; 180 kill 1", "QuorumDown.")]
     // The last sidecar still pages when Alertmanager returns.
     [InlineData(
         4,
@@ -62,6 +64,18 @@ public sealed class FailingSidecarTests
 
         var sent = site.Alerts.Where(alert => alert.IsPage).Select(page => page.Name + (page.To is null ? "" : "."));
         Assert.True(pages == string.Join(' ', sent), $"{site}");
+    }
+
+    [Fact, Trait("Run", "release")]
+    public void ASidecarThatIsCutOffDoesNotReopenThePageOfAProxyThatItCannotReach()
+    {
+        using var site = new SidecarSite().Play(
+            500,
+            "40 service PROXY off z1; 280 sidecar 3 alone; 340 service PROXY on z1"
+        );
+
+        var page = Assert.Single(site.Alerts, alert => alert.Labels.Contains("proxies", StringComparison.Ordinal));
+        Assert.InRange(page.To ?? 0, 400, 480);
     }
 
     /// <summary>A firewall can block new connections, and let the established ones to the members pass.</summary>

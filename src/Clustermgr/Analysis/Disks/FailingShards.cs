@@ -50,6 +50,10 @@ public sealed record FailingShards(HostState Host, DiskChunks? Disk)
         ];
     }
 
+    /// <summary>One window with failures is too little to blame a host, but shows that it has not recovered.</summary>
+    internal static bool HasJustFailed(DiskAnalysis analysis, string host) =>
+        analysis.Snapshot.DiskIo.Shards.GetValueOrDefault(host)?.Last.FailedShare >= MinShare;
+
     private static bool Exceeds(ShardRequests shards, double share) =>
         shards.Last.Add(shards.Previous).Fails(share)
         && shards.Last.FailedShare >= share

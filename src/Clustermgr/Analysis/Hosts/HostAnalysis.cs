@@ -71,6 +71,8 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
                 // A proxy that never accepted the exporter's connections may accept those of clients.
                 Liveness.NotAccepting => proxy.Probes.HasAnswered,
                 Liveness.Unknown => orUnknown,
+                // A sidecar that is cut off has only an old listing, and would not see the proxy return.
+                Liveness.Unverified when Snapshot.IsCutOff => orUnknown,
                 var liveness => liveness.IsUnavailable,
             };
     }

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
@@ -88,10 +89,11 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
         var isReturning =
             analysis.Clients.Writes is { Obstacle: WriteObstacle.Returning } writes
             && (analysis.Clients.IsFailureInferred || !writes.Failing.IsEmpty);
+        var isCauseLeft =
+            incidents.Any(incident => incident.Cause == page.Cause)
+            || (page.Key.Kind == PageKind.HostsDown && FailingShards.HasJustFailed(analysis.Storage, page.Key.Host));
         return (isReturning && page.Scope is not null && !analysis.Memory.Paging.IsImpactOpen)
-            || (
-                verdicts.Any(verdict => verdict.IsSustained) && incidents.Any(incident => incident.Cause == page.Cause)
-            );
+            || (verdicts.Any(verdict => verdict.IsSustained) && isCauseLeft);
     }
 
     /// <summary>Only a page about requests needs a successful one to end.</summary>

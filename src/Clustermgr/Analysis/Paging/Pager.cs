@@ -21,6 +21,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
     private readonly DateTimeOffset _now = analysis.Snapshot.At;
     private readonly PagingSettings _settings = analysis.Snapshot.Settings.Paging;
     private readonly PageEvidence _evidence = new(analysis, incidents);
+    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
 
     private TimeSpan Elapsed => Max(_now - before.At ?? default, default);
 
@@ -86,8 +87,8 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         // The successes that have ended the pause of requests count toward the hold-down.
         var hasSucceeded = page is { State: PageState.Paused, Key.IsAboutRequests: true };
         var since = page.GoneSince ?? (hasSucceeded ? page.LastSeen : null) ?? _now;
-        var state = _now - since < page.HoldDown ? PageState.Recovering : PageState.Resolved;
-        return page with { State = state, GoneSince = since };
+        var isOver = _now - since >= page.HoldDown || _sidecar.SkipsHoldDown(page.Key);
+        return page with { State = isOver ? PageState.Resolved : PageState.Recovering, GoneSince = since };
     }
 
     /// <summary>A fault that has come back must stay away for longer than it did the last time.</summary>
@@ -187,11 +188,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
             .Where(all => all.Kind != PageKind.QuorumDown || _now >= list.QuorumVoteFrom)
             .Concat(list.Resolved.Where(_evidence.CanSee).Select(page => page.Key))
             .Concat(_evidence.Working)
-            .Concat(
-                _evidence.CanSee(PageKind.DiskBroken)
-                    ? new SidecarPages(analysis.Snapshot).FindHandledDisks(current)
-                    : []
-            )
+            .Concat(_evidence.CanSee(PageKind.DiskBroken) ? _sidecar.FindHandledDisks(current) : [])
             .Except(current);
     }
 

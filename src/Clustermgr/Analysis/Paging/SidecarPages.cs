@@ -78,6 +78,11 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
         );
     }
 
+    /// <summary>A lost quorum that the others rule out gets no hold-down, in which any election would revive it.
+    /// </summary>
+    public bool SkipsHoldDown(PageKey key) =>
+        key.Kind == PageKind.QuorumDown && snapshot.ClearedByPeers.Contains(key.ToLabels());
+
     /// <summary>Returns the pages of failed disks that have ended here. A sidecar that was away takes those failures
     /// for new ones, and needs to be overruled.</summary>
     /// <param name="current">The pages that are open or pending.</param>
