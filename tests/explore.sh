@@ -20,7 +20,7 @@ play_copy() {
   local copy=tests/Exporter.Tests/bin/explored
   rm -rf "$copy" && cp -r tests/Exporter.Tests/bin/Release/net10.0 "$copy" &&
     DOTNET_GCgen0size=0x4000000 nice dotnet "$copy/Exporter.Tests.dll" -noColor -maxThreads 3 \
-      -class '*.ExploredTests' -class '*.ExploredPagesTests' -class '*.ExploredSidecarsTests'
+      -trait Seeds=EXPLORE
 }
 
 check "build" "${short_lived[@]}" dotnet build tests/Exporter.Tests -c Release -v quiet || finish

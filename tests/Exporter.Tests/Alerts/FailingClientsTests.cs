@@ -217,6 +217,14 @@ public sealed class FailingClientsTests
         Assert.All(ofHosts, page => Assert.InRange(page.To ?? 0, 13 * 60, 15 * 60));
     }
 
+    [Fact]
+    public void AProxyThatReturnsOpensNoPageAboutItsAccessService()
+    {
+        var pages = Play(7, "1:00 service PROXY off z1; 5:06 service PROXY on z1").GetSentPages(Matrix.Compact);
+
+        Assert.Equal(["proxies of z1"], pages.Select(page => page.GetLabel("subject")));
+    }
+
     /// <summary>The history takes the end of an outage from this answer.</summary>
     [Fact]
     public void ClientsCanWriteAMinuteAfterALongOutageDespiteBackgroundErrors() =>
@@ -391,7 +399,7 @@ public sealed class FailingClientsTests
     public void AFaultThatCannotExplainFailingRequestsDoesNotHideThem(string steps, string pages) =>
         Assert.Equal(pages, string.Join(' ', Play(6, steps).GetSentPages(Matrix.Compact).Select(page => page.Alert)));
 
-    private static InputSeries Play(int minutes, string steps, string settings = "") =>
+    internal static InputSeries Play(int minutes, string steps, string settings = "") =>
         CompactRulesTests.Play(
             minutes,
             $"0:00 traffic 10; 0:00 noise 0.1; {steps}",

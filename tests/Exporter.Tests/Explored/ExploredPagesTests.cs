@@ -56,7 +56,7 @@ public sealed class ExploredPagesTests
         new("kill 1", "start 1"),
     ];
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait("Run", "release"), Trait("Seeds", "EXPLORE")]
     public void NoPageIsMissedNoneOpensAfterItsFaultAndEachEnds()
     {
         var seeds = ExploredTests.SelectSeeds(
@@ -82,6 +82,25 @@ public sealed class ExploredPagesTests
 
         ExploredTests.Report($"{played} incidents played with the compact rules");
         Assert.True(mistakes.IsEmpty, string.Join('\n', mistakes));
+    }
+
+    public static TheoryData<string, string> Repairs => new(Faults.Select(fault => (fault.Begin, fault.End)));
+
+    /// <summary>The random runs cannot judge this, because they allow a page shortly after its fault.</summary>
+    [Theory, Trait("Run", "release")]
+    [MemberData(nameof(Repairs))]
+    public void TheRepairOfAFaultOpensNoPage(string begin, string end)
+    {
+        const int RepairedAt = 483;
+        string[] steps =
+        [
+            .. begin.Split("; ").Select(command => $"60 {command}"),
+            .. end.Split("; ").Select(command => $"{RepairedAt} {command}"),
+        ];
+
+        var pages = FailingClientsTests.Play(11, string.Join("; ", steps)).GetSentPages(Matrix.Compact);
+
+        Assert.DoesNotContain(pages, page => page.From > RepairedAt);
     }
 
     private sealed record Fault(string Begin, string End, string? Page = null, int Delay = 0);

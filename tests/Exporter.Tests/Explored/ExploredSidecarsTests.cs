@@ -59,7 +59,7 @@ public sealed class ExploredSidecarsTests
         Assert.True(site.Alerts.TrueForAll(alert => alert.Name != "HostsDown"), $"{site}");
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait("Run", "release"), Trait("Seeds", "EXPLORE")]
     public void NoPageIsMissedAndNearlyNoneIsFalseOrRepeated()
     {
         var seeds = ExploredTests.SelectSeeds(Environment.GetEnvironmentVariable("EXPLORE") ?? "1-30");

@@ -35,7 +35,8 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         // The causes come first, so that they can still postpone the page about the impact.
         foreach (var fault in faults.Where(same => !before.IsOpen(same.Key)).OrderBy(same => same.Key.IsAboutImpact))
         {
-            if (fault.Where(one => one.MayOpen).MinBy(one => GetTimeLeft(one, IsPostponed(one, pages))) is not { } next)
+            var reasons = fault.Where(one => one.MayOpen && !IsAftermath(one, pages));
+            if (reasons.MinBy(one => GetTimeLeft(one, IsPostponed(one, pages))) is not { } next)
             {
                 continue;
             }
@@ -112,6 +113,11 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
             Scope = seen.Min(candidate => candidate.Scope) ?? (_evidence.AreWritesClear ? null : page.Scope),
         };
     }
+
+    /// <summary>When a cause ends, the requests that it has failed are still in the newest reading. From the next round
+    /// on, <see cref="PageList.ExplainedUntil"/> leaves them out.</summary>
+    private bool IsAftermath(PageCandidate fault, List<Page> open) =>
+        fault.Trigger == PageTrigger.RequestsFail && before.FindOutageEnd(open) == _now;
 
     private bool IsPostponed(PageCandidate fault, List<Page> open) =>
         fault is { Key.IsAboutImpact: true, IsOverdue: false }
