@@ -165,8 +165,10 @@ public sealed class ExploredSidecarsTests
                     return $"QuorumDown is missed at {now} s";
                 }
                 var isVisible = _ofCluster.From <= window[0] && now < _ofCluster.To && !window.Exists(IsQuorumLost);
-                // The page of a cause postpones the page about clients.
-                var isPostponed = _ofCluster.Kind == "AllClientsFail" && IsOpen("MemberFault", now);
+                // The page of a cause postpones the page about clients, which counts failures anew after it.
+                var isPostponed =
+                    _ofCluster.Kind == "AllClientsFail"
+                    && (IsOpen("MemberFault", now) || IsOpen("MemberFault", now - Grace));
                 // A faulty member hides dead hosts for a while.
                 isPostponed |=
                     _ofCluster.Kind == "HostsDown" && IsOpen("MemberFault", now) && IsOpen("HostsDown", now + 60);
