@@ -63,7 +63,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         {
             // A lost quorum, a dead proxy and a dead access service give no sign: they page with their own delays.
             var assumed = Create(PageTrigger.ClientsCannotWrite, PageKey.Inferred, ConditionKind.ClientsCannotWrite);
-            signs = [.. Signs.DefaultIfEmpty(assumed.Waiting(Pager.Postponement))];
+            signs = [.. Signs.DefaultIfEmpty(assumed.Waiting(PageTimers.Postponement))];
         }
 
         var open = before.Open.Select(page => page.Key).Where(key => key.IsAboutImpact).ToList();
@@ -101,7 +101,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),
             IsAboutReads = needs == ConditionKind.ReadRequestsFail,
             IsSettled = verdict.KeepsFailing(entirely: sign.Key.Kind == PageKind.AllClientsFail),
-            IsOverdue = analysis.Snapshot.At - since >= Pager.Postponement,
+            IsOverdue = analysis.Snapshot.At - since >= PageTimers.Postponement,
         };
     }
 

@@ -80,7 +80,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     /// about all requests come first, which then stands for both.</summary>
     private IEnumerable<PageCandidate> FindFailingAccess() =>
         from sign in _clients.FindSignsOfServices()
-        select Attribute(sign).Any() ? sign.Waiting(Pager.Postponement + ClientPages.SettleTime) : sign;
+        select Attribute(sign).Any() ? sign.Waiting(PageTimers.Postponement + ClientPages.SettleTime) : sign;
 
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
     /// could. One blobnode cannot, unless its IDC has no spare.</summary>

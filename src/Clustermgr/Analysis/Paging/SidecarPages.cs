@@ -9,9 +9,6 @@ namespace Clustermgr.Analysis.Paging;
 /// changes the pages of a central exporter.</summary>
 internal sealed class SidecarPages(ClusterSnapshot snapshot)
 {
-    /// <summary>Bounds the number of series.</summary>
-    private const int MaxHandledDisks = 50;
-
     /// <summary>The faults that a process shows itself, without any member.</summary>
     private static readonly PageTrigger[] Measured =
     [
@@ -82,26 +79,6 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
     /// </summary>
     public bool SkipsHoldDown(PageKey key) =>
         key.Kind == PageKind.QuorumDown && snapshot.ClearedByPeers.Contains(key.ToLabels());
-
-    /// <summary>Returns the pages of failed disks that have ended here. A sidecar that was away takes those failures
-    /// for new ones, and needs to be overruled.</summary>
-    /// <param name="current">The pages that are open or pending.</param>
-    public IEnumerable<PageKey> FindHandledDisks(List<PageKey> current)
-    {
-        var broken = current.FindAll(key => key.Kind == PageKind.DiskBroken);
-        return snapshot.Settings.Beside is null || snapshot.Disks.FailedAt.IsEmpty
-            ? []
-            : snapshot
-                .Disks.Disks.Select(record => record.Disk)
-                .Where(disk => snapshot.Disks.FailedAt.GetValueOrDefault(disk.Id) > snapshot.BeganAt)
-                .Where(disk => !broken.Exists(key => key.Host.Length == 0 || key.Host == disk.Host))
-                .OrderByDescending(disk => snapshot.Disks.FailedAt[disk.Id])
-                .Take(MaxHandledDisks)
-                .SelectMany(disk =>
-                    (PageKey[])
-                        [PageKey.ForDisk(PageKind.DiskBroken, disk), PageKey.ForDisksOf(PageKind.DiskBroken, disk.Host)]
-                );
-    }
 
     /// <summary>A sidecar that knows no other member must assume the worst, until another one overrules it.</summary>
     private IEnumerable<PageCandidate> FindBlindness()

@@ -1,0 +1,35 @@
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>What one round of polls shows of the fault of an open page.</summary>
+internal enum Sighting
+{
+    /// <summary>Neither the fault nor its end can be seen.</summary>
+    Unknown,
+    Seen,
+
+    /// <summary>The fault is not seen now, but its end is still to come.</summary>
+    Paused,
+    Gone,
+}
+
+/// <summary>The transition function of an open page. docs/architecture.md has it as a table.</summary>
+internal static class PageTransition
+{
+    public static Page Advance(Page page, Sighting sighting, bool isOverruled, DateTimeOffset now) =>
+        sighting switch
+        {
+            Sighting.Seen => page with { State = PageState.Firing, LastSeen = now, GoneSince = null },
+            Sighting.Unknown => page with { State = PageState.Held, GoneSince = null },
+            Sighting.Paused => page with { State = PageState.Paused, GoneSince = null },
+            _ => Recover(page, isOverruled, now),
+        };
+
+    private static Page Recover(Page page, bool skipsHoldDown, DateTimeOffset now)
+    {
+        // The successes that have ended the pause of requests count toward the hold-down.
+        var hasSucceeded = page is { State: PageState.Paused, Key.IsAboutRequests: true };
+        var since = page.GoneSince ?? (hasSucceeded ? page.LastSeen : null) ?? now;
+        var isOver = now - since >= page.HoldDown || skipsHoldDown;
+        return page with { State = isOver ? PageState.Resolved : PageState.Recovering, GoneSince = since };
+    }
+}

@@ -1,0 +1,56 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Configuration;
+
+namespace Clustermgr.Analysis.Paging;
+
+/// <summary>Finds the pages on which this exporter votes 0, which overrules other exporters.</summary>
+internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidence)
+{
+    /// <summary>Bounds the number of series.</summary>
+    private const int MaxHandledDisks = 50;
+
+    private static readonly PageKey[] Kinds = [.. Enum.GetValues<PageKind>().Select(kind => new PageKey(kind))];
+
+    /// <summary>A process that has started without a leader waits for the hold-down, as the exporters that have paged
+    /// do. Otherwise a sidecar that returns with its member would end their page early.</summary>
+    public DateTimeOffset? FindFirstQuorumVote() =>
+        analysis.Snapshot.Members.Any(member => member is { Up: true, Reading.Raft.Leader: not 0 })
+            ? analysis.Snapshot.At + (analysis.Memory.WasPolled ? analysis.Snapshot.Settings.Paging.HoldDown : default)
+            : null;
+
+    /// <param name="pending">The faults that are seen, and have no open page.</param>
+    public IEnumerable<PageKey> FindClear(PageList list, List<PageKey> pending)
+    {
+        // An all-clear for a kind would also resolve its open pages that have no vote.
+        var undecided = pending.Concat(list.Open.Where(page => !page.HasVote).Select(page => page.Key)).ToList();
+        List<PageKey> current = [.. pending, .. list.Open.Select(page => page.Key)];
+        return Kinds
+            .Where(all => evidence.CanRuleOut(all.Kind) && !undecided.Exists(key => key.Kind == all.Kind))
+            .Where(all => all.Kind != PageKind.QuorumDown || list.At >= list.QuorumVoteFrom)
+            .Concat(list.Resolved.Where(evidence.CanSee).Select(page => page.Key))
+            .Concat(evidence.Working)
+            .Concat(evidence.CanSee(PageKind.DiskBroken) ? FindHandledDisks(current) : [])
+            .Except(current);
+    }
+
+    /// <summary>Returns the pages of failed disks that have ended in this sidecar. A sidecar that was away takes those
+    /// failures for new ones, and needs to be overruled.</summary>
+    /// <param name="current">The pages that are open or pending.</param>
+    private IEnumerable<PageKey> FindHandledDisks(List<PageKey> current)
+    {
+        var snapshot = analysis.Snapshot;
+        var broken = current.FindAll(key => key.Kind == PageKind.DiskBroken);
+        return snapshot.Settings.Beside is null || snapshot.Disks.FailedAt.IsEmpty
+            ? []
+            : snapshot
+                .Disks.Disks.Select(record => record.Disk)
+                .Where(disk => snapshot.Disks.FailedAt.GetValueOrDefault(disk.Id) > snapshot.BeganAt)
+                .Where(disk => !broken.Exists(key => key.Host.Length == 0 || key.Host == disk.Host))
+                .OrderByDescending(disk => snapshot.Disks.FailedAt[disk.Id])
+                .Take(MaxHandledDisks)
+                .SelectMany(disk =>
+                    (PageKey[])
+                        [PageKey.ForDisk(PageKind.DiskBroken, disk), PageKey.ForDisksOf(PageKind.DiskBroken, disk.Host)]
+                );
+    }
+}
