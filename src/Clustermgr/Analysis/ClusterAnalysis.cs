@@ -47,7 +47,7 @@ public sealed class ClusterAnalysis
     {
         (_raft, _clients) = (new(clients.Raft), new(clients));
         _paging = whole?._paging ?? _paging;
-        Whole = whole is { Snapshot.MayBePartitioned: false } ? whole : this;
+        Whole = whole is { Snapshot.ReachesMajority: true } ? whole : this;
     }
 
     public ClusterSnapshot Snapshot { get; }
@@ -86,7 +86,7 @@ public sealed class ClusterAnalysis
             var working = Snapshot.Sidecars.Where(peer => peer.Report?.NodeId is not null);
             var standsIn =
                 Snapshot.Sidecars.FirstOrDefault(peer => peer.Member == Whole.Raft.Leader?.Name)
-                    is { State: SidecarState.Gone }
+                    is { State: SidecarState.Gone or SidecarState.Stalled }
                         or { Report: { NodeId: null } }
                 && Snapshot.Members is [{ Up: true, NodeId: var own }]
                 && working.All(peer => peer.Node > own);
@@ -123,7 +123,7 @@ public sealed class ClusterAnalysis
             own = own with
             {
                 MemberFault = Raft.MemberFault ?? own.MemberFault,
-                SafeToRestart = Snapshot.MayBePartitioned ? own.SafeToRestart : [Raft.SafeToRestart[index]],
+                SafeToRestart = Snapshot.ReachesMajority ? [Raft.SafeToRestart[index]] : own.SafeToRestart,
             };
             return new(AnalyzeClients(new(own, Services.Hosts)), this);
         }

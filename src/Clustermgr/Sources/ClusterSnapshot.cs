@@ -189,31 +189,36 @@ public sealed record ClusterSnapshot
     /// <summary>True if the last poll of every member failed. The exporter itself may be partitioned.</summary>
     public bool AreAllMembersDown => Members.All(member => member is { Outcome: not null, Up: false });
 
-    /// <summary>True if at least half of the members are unreachable, so that the exporter's own host may be the one
-    /// that is partitioned.</summary>
-    public bool MayBePartitioned =>
-        IsCutOff
-        || Members.Count(member => member.Unresponsiveness != Unresponsiveness.Unreachable) * 2 <= Members.Length;
-
     /// <summary>The sidecars of the other members; empty in a central exporter.</summary>
     public ImmutableArray<SidecarRecord> Sidecars { get; init; } = [];
 
-    /// <summary>The pages on which another sidecar votes 0.</summary>
-    public IEnumerable<PageLabels> ClearedByPeers => Sidecars.SelectMany(peer => peer.Report?.Clear ?? []).Distinct();
-
-    /// <summary>True for a sidecar that reaches no majority of the members' hosts. Either those hosts are down, or its
-    /// own host is partitioned.</summary>
-    public bool IsCutOff => Settings.Beside is not null && Members.Count(IsHostReached) * 2 <= Members.Length;
-
-    private bool IsHostReached(MemberRecord member)
+    /// <summary>False if the hosts of at least half of the voters are unreachable. Either those hosts are down, or the
+    /// exporter's own host is partitioned.</summary>
+    public bool ReachesMajority
     {
-        var sidecar = Sidecars.FirstOrDefault(sidecar => sidecar.Member == member.Name);
-        return member.Unresponsiveness switch
+        get
         {
-            Unresponsiveness.Unreachable => sidecar is { Answers: true },
-            // A member that has hung still counts as hung when its host becomes unreachable.
-            Unresponsiveness.Hangs => sidecar is not { State: SidecarState.Gone },
-            _ => true,
-        };
+            var unreachable = Members.Count(member => IsUnreachable(member) && MayVote(member));
+            return unreachable == 0 || unreachable * 2 < Members.Count(MayVote);
+        }
     }
+
+    /// <summary>True for a sidecar that reaches no majority, and has no proof of a quorum. It pages QuorumDown.
+    /// </summary>
+    public bool IsCutOff =>
+        Settings.Beside is not null
+        && !ReachesMajority
+        && LinearizableReadUp is not true
+        && !Sidecars.Any(peer => peer.Report?.Clear.Contains(PageLabels.QuorumDown) is true);
+
+    /// <summary>A member that has hung still counts as hung when its host becomes unreachable.</summary>
+    private bool IsUnreachable(MemberRecord member) =>
+        member.Unresponsiveness == Unresponsiveness.Unreachable
+        || (member.Unresponsiveness == Unresponsiveness.Hangs && FindSidecar(member)?.State == SidecarState.Gone);
+
+    private bool MayVote(MemberRecord member) =>
+        (member.NodeId ?? FindSidecar(member)?.Node) is not { } node || LastVoters?.Voters.Contains(node) is not false;
+
+    private SidecarRecord? FindSidecar(MemberRecord member) =>
+        Sidecars.FirstOrDefault(sidecar => sidecar.Member == member.Name);
 }

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Exposition;
@@ -121,7 +122,9 @@ internal sealed class ClusterRuleEvaluator(
             samples.Render(family, analysis, static (_, _) => { });
         }
         // The compact rules then take the vote, as they do in Prometheus.
-        foreach (var clear in Rules.Profile.Shipped == RuleProfile.Compact ? analysis.Snapshot.ClearedByPeers : [])
+        var votes =
+            Rules.Profile.Shipped == RuleProfile.Compact ? new SidecarPages(analysis.Snapshot).ClearedByPeers : [];
+        foreach (var clear in votes.Distinct())
         {
             Add(
                 "clustermgr_page",

@@ -218,14 +218,13 @@ internal sealed class PeerDiscovery(
         using var connections = registry.Connect(cluster);
         poller.UseSidecars([.. await Task.WhenAll(GetKnown(own).Select(ReadAsync))]);
 
-        async Task<SidecarRecord> ReadAsync(FoundPeer peer) =>
-            await _sidecars.ReadAsync(LocateSidecar(peer), cluster.Name, peer, connections, ct)
-            ?? poller
-                .Publication.Snapshot.Sidecars.FirstOrDefault(known =>
-                    (known.Member, known.Node) == (peer.Name, peer.Node)
-                )
-                ?.AddMiss()
-            ?? new(peer.Name, peer.Node, peer.HasSidecar ? SidecarState.Gone : SidecarState.NeverSeen);
+        Task<SidecarRecord> ReadAsync(FoundPeer peer)
+        {
+            var known = poller.Publication.Snapshot.Sidecars.FirstOrDefault(sidecar =>
+                (sidecar.Member, sidecar.Node) == (peer.Name, peer.Node)
+            );
+            return _sidecars.ReadAsync(LocateSidecar(peer), cluster.Name, peer, known, connections, ct);
+        }
     }
 
     private Uri LocateSidecar(FoundPeer peer) => new UriBuilder(OwnUrl!) { Host = new Uri(peer.Url).Host }.Uri;

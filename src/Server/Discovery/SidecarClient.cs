@@ -51,19 +51,19 @@ internal sealed class SidecarClient(TimeProvider time)
                 .FirstOrDefault(name => name is not null && ClusterReader.ValidateName(name).Length == 0);
     }
 
-    /// <summary>Reads a sidecar's vote. Returns null if nothing answers.</summary>
-    public async Task<SidecarRecord?> ReadAsync(
+    /// <summary>Reads a sidecar's vote, and adds the result to what is known of that sidecar.</summary>
+    public async Task<SidecarRecord> ReadAsync(
         Uri exporter,
         string cluster,
         FoundPeer peer,
+        SidecarRecord? known,
         HttpMessageHandler connections,
         CancellationToken ct
     )
     {
         var (isAnswered, report) = await GetAsync(exporter, "api/v1/exporter", ReadReport, connections, ct);
-        return isAnswered
-            ? new(peer.Name, peer.Node, report is null ? SidecarState.WithoutVote : SidecarState.Voting, report)
-            : null;
+        known ??= new(peer.Name, peer.Node, peer.HasSidecar ? SidecarState.Gone : SidecarState.NeverSeen);
+        return isAnswered ? known.AddAnswer(report) : known.AddMiss();
 
         SidecarReport? ReadReport(JsonNode? page) =>
             page?["sidecar"]?.Deserialize(SidecarJson.Default.SidecarReport) is { } read

@@ -50,7 +50,7 @@ public sealed class LivenessRulesTests
         ["unreachable from a partitioned exporter"] = (
             Live(Unreachable) with
             {
-                MayBePartitioned = true,
+                ReachesMajority = false,
             },
             Liveness.Healthy
         ),

@@ -60,10 +60,37 @@ public sealed class AlertmanagerSenderTests
         Assert.Equal(0, Counts["waiting"]);
     }
 
+    /// <summary>The first alert must be right too: an expired one would resolve that of another sender.</summary>
+    [Theory]
+    [InlineData("00:05:00", "00:09:00")]
+    [InlineData("00:00:00", "00:04:00")]
+    public async Task AlertsStartAndEndByTheClockOfAlertmanager(string nowThere, string expires)
+    {
+        await using var server = Server(() =>
+            RawServer.Response(200, "", $"Date: Mon, 30 Nov 2026 {nowThere} GMT\r\n")
+        );
+        await using var sender = CreateSender(server.Url);
+
+        await EvaluateUntilAsync(sender, () => !_bodies.IsEmpty && sender.Idle.IsCompleted, Message("a"));
+        _now += 10;
+        await EvaluateUntilAsync(sender, () => _bodies.Count == 2);
+
+        Assert.Equal(
+            [$"{nowThere} {expires}", $"{nowThere} {nowThere}"],
+            _bodies
+                .Select(body => JsonNode.Parse(body)![0]!)
+                .Select(alert => $"{Time(alert["startsAt"])} {Time(alert["endsAt"])}")
+        );
+
+        static string Time(JsonNode? node) => ((string)node!)[11..19];
+    }
+
     /// <summary>The 307 case is a redirect with an invalid Location header, as seen from a real proxy.</summary>
     [Theory]
     [InlineData(500, "http_error", "")]
     [InlineData(401, "auth", "")]
+    [InlineData(404, "http_error", "")]
+    [InlineData(412, "http_error", "")]
     [InlineData(429, "http_error", "")]
     [InlineData(307, "http_error", "Location: //:9093/api/v2/alerts\r\n")]
     public async Task AlertsAreResentAfterARetriableErrorUntilAccepted(int status, string outcome, string header)
@@ -254,7 +281,10 @@ public sealed class AlertmanagerSenderTests
         {
             while (await connection.RequestAsync() is { } head)
             {
-                heads.Enqueue(head);
+                if (await connection.BodyAsync(head) != "[]")
+                {
+                    heads.Enqueue(head);
+                }
                 await connection.SendAsync(RawServer.Response(200, ""));
             }
         });
@@ -321,7 +351,10 @@ public sealed class AlertmanagerSenderTests
                     {
                         return;
                     }
-                    bodies.Enqueue(await connection.BodyAsync(head));
+                    if (await connection.BodyAsync(head) is not "[]" and var body)
+                    {
+                        bodies.Enqueue(body);
+                    }
                     await connection.SendAsync(response);
                 }
             },

@@ -24,7 +24,7 @@ internal sealed class ReceivedAlerts
         _restored = [];
         _delivered.Update(firing);
         var due = _delivered.GetDue().ToList();
-        All.AddRange(due.Select(alert => (at, alert)));
-        _delivered.Add(due, now, isAccepted: true);
+        All.AddRange(due.Select(alert => (at, alert.ToClock(at, at))));
+        _delivered.Add(due, now);
     }
 }

@@ -7,7 +7,8 @@ namespace ClustermgrExporter.Tests.Discovery;
 public sealed class SidecarClientTests
 {
     private const string Report = """
-        {"sidecar":{"cluster":"prod","memberPort":9998,"nodeId":"2","clear":[],"sending":[],"peers":[]}}
+        {"sidecar":{"cluster":"prod","memberPort":9998,"nodeId":"2","clear":[],"sending":[],"peers":[],
+        "polledAt":"2026-01-01T00:00:00Z"}}
         """;
 
     [Theory]
@@ -19,6 +20,7 @@ public sealed class SidecarClientTests
     [InlineData(200, "[]", "[null]", SidecarState.WithoutVote)]
     [InlineData(200, "[]", "null", SidecarState.WithoutVote)]
     [InlineData(200, "{", "<", SidecarState.WithoutVote)]
+    [InlineData(200, "polledAt", "ofAnOlderVersion", SidecarState.WithoutVote)]
     [InlineData(401, "prod", "prod", SidecarState.WithoutVote)]
     public async Task OnlyASidecarOfTheSameClusterHasAVote(int status, string old, string edited, SidecarState state)
     {
@@ -31,11 +33,12 @@ public sealed class SidecarClientTests
             SidecarHandler.OwnUrl,
             "prod",
             new(2, "cm-2", "http://127.0.0.1:9998"),
+            known: null,
             peer,
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal(state, record?.State);
+        Assert.Equal(state, record.State);
     }
 
     [Theory]
@@ -53,6 +56,7 @@ public sealed class SidecarClientTests
             SidecarHandler.OwnUrl,
             "prod",
             new(2, "cm-2", "http://127.0.0.1:9998"),
+            known: null,
             peer,
             TestContext.Current.CancellationToken
         );

@@ -38,9 +38,9 @@ public sealed class FailingSidecarTests
     [InlineData(14, "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start", "DiskBroken.")]
     // A sidecar that cannot count requests must not reopen their page.
     [InlineData(
-        7,
-        "40 failures 100; 120 sidecar 3 alone; 130 failures 0",
-        "AllClientsFail. QuorumDown",
+        9,
+        "40 failures 100; 120 sidecar 3 alone; 130 failures 0; 330 sidecar 3 heal",
+        "AllClientsFail. QuorumDown.",
         Traits = ["Run", "release"]
     )]
     // An election must not revive a page that the others have overruled.
@@ -66,16 +66,77 @@ public sealed class FailingSidecarTests
         Assert.True(pages == string.Join(' ', sent), $"{site}");
     }
 
+    /// <param name="pages">As above.</param>
+    [Theory]
+    [InlineData(3, "20 alertmanager lossy; 40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
+    [InlineData(3, "learner; 40 sidecar 3 poweroff; 40 sidecar 4 poweroff; 90 disk 5 broken", "DiskBroken MemberFault")]
+    [InlineData(3, "loopback-access; 40 service ACCESS off z0", "AllClientsFail")]
+    [InlineData(3, "clock 3 -300; 40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
+    [InlineData(
+        7,
+        "clock 1 0.2; 0 sidecar 2 absent; 0 sidecar 3 absent; 40 kill 2 3; 100 start 2 3; 300 kill 2 3",
+        "QuorumDown. QuorumDown",
+        Traits = ["Run", "release"]
+    )]
+    // A page that is held is posted to an Alertmanager that has restarted.
+    [InlineData(
+        8,
+        "40 failures 100; 130 traffic 0; 200 alertmanager down; 330 alertmanager up",
+        "AllClientsFail",
+        Traits = ["Run", "release"]
+    )]
+    [InlineData(
+        9,
+        "login; 40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2",
+        "QuorumDown. QuorumDown",
+        Traits = ["Run", "release"]
+    )]
+    [InlineData(3, "70 sidecar 3 replay; 80 kill 1 2", "QuorumDown")]
+    [InlineData(
+        8,
+        "own-access; 40 process ACCESS stranded; 150 process ACCESS none z0; 150 process ACCESS none z1",
+        "AllClientsFail",
+        Traits = ["Run", "release"]
+    )]
+    [InlineData(3, "40 sidecar 3 wrong-secret", "MonitoringBlind")]
+    // The pages of the last sidecar do not expire while it is cut off.
+    [InlineData(
+        8,
+        "40 disk 5 broken; 90 sidecar 1 poweroff; 90 sidecar 2 poweroff",
+        "DiskBroken QuorumDown",
+        Traits = ["Run", "release"]
+    )]
+    public void NoSafeguardLosesAPage(int minutes, string steps, string pages) =>
+        OnlyTheRightPagesReachAlertmanager(minutes, steps, pages);
+
+    [Theory]
+    [InlineData("alone", 40)]
+    [InlineData("alone", 60, Traits = ["Run", "release"])]
+    [InlineData("cut", 50, Traits = ["Run", "release"])]
+    [InlineData("dark", 30, Traits = ["Run", "release"])]
+    public void RebootsAfterAPartitionOpenNoPage(string partition, int rebootsAfter)
+    {
+        var down = 130 + rebootsAfter;
+        using var site = new SidecarSite().Play(
+            down + 180,
+            $"40 sidecar 3 {partition}; 130 sidecar 3 heal; {down} kill 3; {down} sidecar 3 stop; "
+                + $"{down + 30} sidecar 3 poweron; {down + 60} kill 1; {down + 60} sidecar 1 stop; "
+                + $"{down + 90} sidecar 1 poweron"
+        );
+
+        Assert.True(site.Alerts.TrueForAll(alert => alert.From < 130), $"{site}");
+    }
+
     [Fact, Trait("Run", "release")]
     public void ASidecarThatIsCutOffDoesNotReopenThePageOfAProxyThatItCannotReach()
     {
         using var site = new SidecarSite().Play(
-            500,
-            "40 service PROXY off z1; 280 sidecar 3 alone; 340 service PROXY on z1"
+            560,
+            "40 service PROXY off z1; 280 sidecar 3 alone; 340 service PROXY on z1; 500 sidecar 3 heal"
         );
 
         var page = Assert.Single(site.Alerts, alert => alert.Labels.Contains("proxies", StringComparison.Ordinal));
-        Assert.InRange(page.To ?? 0, 400, 480);
+        Assert.InRange(page.To ?? 0, 500, 540);
     }
 
     /// <summary>A firewall can block new connections, and let the established ones to the members pass.</summary>
@@ -111,12 +172,25 @@ public sealed class FailingSidecarTests
         Traits = ["Run", "release"]
     )]
     [InlineData("60 sidecar 1 no-alertmanager", "SidecarDown", "failed ok")]
+    [InlineData("60 sidecar 1 replay", "SidecarDown", "failed ok", Traits = ["Run", "release"])]
     [InlineData("0 sidecar 1 stop", "", "warning ok", Traits = ["Run", "release"])]
     public void ASidecarThatHasStoppedWorkingRaisesOneTicketAndFailsDoctor(string steps, string ticket, string checks)
     {
         using var site = new SidecarSite().Play(420, steps);
 
         Assert.Equal(ticket, string.Join(' ', site.Alerts.Select(alert => alert.Name)));
+        var report = ExporterDocument.CreateReport(site[2].Registry, site[2].Alerting)!;
+        Assert.Equal(checks, string.Join(' ', ExporterChecks.CheckSidecars(report).Select(check => check.Status)));
+    }
+
+    [Theory]
+    [InlineData("10 alertmanager misplaced", "failed failed failed")]
+    [InlineData("20 sidecar 1 wrong-secret", "failed ok")]
+    [InlineData("20 sidecar 2 wrong-secret", "failed ok ok")]
+    public void DoctorFailsIfASidecarCannotDeliverOrCannotReadItsMember(string steps, string checks)
+    {
+        using var site = new SidecarSite().Play(40, steps);
+
         var report = ExporterDocument.CreateReport(site[2].Registry, site[2].Alerting)!;
         Assert.Equal(checks, string.Join(' ', ExporterChecks.CheckSidecars(report).Select(check => check.Status)));
     }

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Tests.Explored;
 
-/// <summary>A fake Alertmanager that receives alerts and tracks which of them are firing.</summary>
+/// <summary>A fake Alertmanager that receives alerts and tracks which of them are firing. AlertMergeTests of the
+/// end-to-end tests compares it with a real one.</summary>
 internal sealed class PretendedAlertmanager(TimeProvider clock)
 {
     private readonly Dictionary<string, (DateTimeOffset Starts, DateTimeOffset Ends)> _alerts = [];
@@ -25,14 +26,27 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
     public static string GetKey(IEnumerable<KeyValuePair<string, string>> labels) =>
         string.Join(' ', labels.Select(label => $"{label.Key}={label.Value}").Order(StringComparer.Ordinal));
 
-    public HttpMessageHandler Connect() => new Connection(this);
+    public HttpMessageHandler Connect() => Connect(() => null);
 
-    public void Take(JsonNode alert)
+    /// <param name="findFailure">Returns the error that a proxy answers with; null to pass the request on.</param>
+    public HttpMessageHandler Connect(Func<HttpStatusCode?> findFailure) => new Connection(this, clock, findFailure);
+
+    /// <summary>Alertmanager does not store its alerts.</summary>
+    public void Restart() => _alerts.Clear();
+
+    public (DateTimeOffset Starts, DateTimeOffset Ends) GetTimes(string key) => _alerts[key];
+
+    /// <summary>Returns false for an alert that ends before it starts, which Alertmanager rejects.</summary>
+    public bool Take(JsonNode alert)
     {
         var key = GetKey(
             alert["labels"]!.AsObject().Select(label => KeyValuePair.Create(label.Key, (string)label.Value!))
         );
         var (starts, ends) = (Parse(alert["startsAt"]), Parse(alert["endsAt"]));
+        if (ends < starts)
+        {
+            return false;
+        }
         if (
             _alerts.TryGetValue(key, out var old)
             && ((ends > old.Starts && ends < old.Ends) || (starts > old.Starts && starts < old.Ends))
@@ -45,12 +59,14 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
         }
         _alerts[key] = (starts, ends);
         Summaries[key] = $"{alert["annotations"]?["summary"]}";
+        return true;
     }
 
     private static DateTimeOffset Parse(JsonNode? time) =>
         DateTimeOffset.Parse((string)time!, CultureInfo.InvariantCulture);
 
-    private sealed class Connection(PretendedAlertmanager to) : HttpMessageHandler
+    private sealed class Connection(PretendedAlertmanager to, TimeProvider clock, Func<HttpStatusCode?> findFailure)
+        : HttpMessageHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
         {
@@ -61,9 +77,14 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
             }
             lock (to._alerts)
             {
-                JsonNode.Parse(body)!.AsArray().ToList().ForEach(alert => to.Take(alert!));
+                var status = findFailure() ?? Take(JsonNode.Parse(body)!.AsArray());
+                // The header has whole seconds.
+                var date = DateTimeOffset.FromUnixTimeSeconds(clock.GetUtcNow().ToUnixTimeSeconds());
+                return new(status) { Content = new StringContent(""), Headers = { Date = date } };
             }
-            return new(HttpStatusCode.OK) { Content = new StringContent("") };
         }
+
+        private HttpStatusCode Take(JsonArray alerts) =>
+            alerts.Count(alert => to.Take(alert!)) == alerts.Count ? HttpStatusCode.OK : HttpStatusCode.BadRequest;
     }
 }

@@ -48,13 +48,13 @@ public sealed class FaultFileTests
     [InlineData("io 5 hung", "", false, Traits = ["Run", "release"])]
     [InlineData("", "disk 5 repaired", true, Traits = ["Run", "release"])]
     [InlineData("", "disk 5 repaired", false, Traits = ["Run", "release"])]
-    public async Task APageNeedsNoNewDelayAfterAShortRestart(string fault, string meanwhile, bool isDated)
+    public async Task APageHasItsVoteBackWithin90SecondsOfAShortRestart(string fault, string meanwhile, bool isDated)
     {
         using var recorded = new RecordedCluster();
         recorded.Run(660, fault);
 
         await recorded.RestartAsync(30, meanwhile, isDated);
-        recorded.Run(20);
+        recorded.Run(20 + 90);
 
         Assert.Matches(@"(?m)^clustermgr_page\{.* 1$", recorded.Polled.Page);
     }

@@ -1,3 +1,4 @@
+using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Tests.Support;
@@ -11,8 +12,13 @@ internal sealed class SidecarHandler(SimulatedCluster cluster, TimeProvider cloc
 
     public static Uri OwnUrl { get; } = new("http://127.0.0.1:19998/");
 
-    /// <summary>Returns the sidecar of a node; null if none is running.</summary>
-    public Func<int, (ClusterRegistry, AlertingTelemetry)?> FindSidecar { get; init; } = _ => null;
+    /// <summary>Returns the report of a node's sidecar; null if none is running.</summary>
+    public Func<int, SidecarReport?> FindReport { get; init; } = _ => null;
+
+    public bool NeedsLogin { get; init; }
+
+    /// <summary>The simulated access service that this host has on 127.0.0.1.</summary>
+    public Uri? LoopbackAccess { get; init; }
 
     /// <summary>Whether packets to an address are dropped, apart from partitions of the members.</summary>
     public Func<Uri, bool> IsBlocked { get; init; } = _ => false;
@@ -28,21 +34,22 @@ internal sealed class SidecarHandler(SimulatedCluster cluster, TimeProvider cloc
             }
             await Task.Delay(Timeout.InfiniteTimeSpan, clock, ct);
         }
+        if (url.IsLoopback && url.Port == LoopbackAccess?.Port)
+        {
+            request.RequestUri = new(LoopbackAccess, url.PathAndQuery);
+        }
         return url.Port == OwnUrl.Port ? AskSidecar(url) : await base.SendAsync(request, ct);
     }
 
     private HttpResponseMessage AskSidecar(Uri url)
     {
         var node = int.Parse(url.Host.Split('.')[^1], CultureInfo.InvariantCulture);
-        var (registry, alerting) = FindSidecar(node) ?? throw new HttpRequestException("refused");
+        var sidecar = FindReport(node) ?? throw new HttpRequestException("refused");
         var body =
             url.AbsolutePath == ExporterDocument.Path
-                ? JsonSerializer.Serialize(
-                    new { sidecar = ExporterDocument.CreateReport(registry, alerting) },
-                    JsonSerializerOptions.Web
-                )
+                ? JsonSerializer.Serialize(new { sidecar }, JsonSerializerOptions.Web)
                 : $$"""{ "cluster": { "memberList": [{ "nodeId": "{{node}}", "name": "{{url.Host}}:9998" }] } }""";
-        return new() { Content = new StringContent(body) };
+        return NeedsLogin ? new(HttpStatusCode.Unauthorized) : new() { Content = new StringContent(body) };
     }
 
     private bool IsPartitionedFrom(string host)

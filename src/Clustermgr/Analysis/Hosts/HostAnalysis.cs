@@ -145,7 +145,7 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
                 ProbeAgeAtListing = listedAt - host.Probes.Since,
                 IsMemberFaulty = raft.AreHeartbeatsUnreliable(listedAt),
                 PredatesMemberFault = raft.MemberFault?.ExpiredBefore?.Contains(host.Url) is true,
-                MayBePartitioned = snapshot.MayBePartitioned,
+                ReachesMajority = snapshot.ReachesMajority,
                 IsSlow = host.Probes.Latency.IsSlow,
                 HasLostDisks = !lost.IsEmpty,
                 HasNoDisksLeft =

@@ -21,7 +21,8 @@ internal readonly record struct HostEvidence(string Service, ProbeOutcome? Probe
     /// <summary>Whether the heartbeat had already expired before a member became faulty.</summary>
     public bool PredatesMemberFault { get; init; }
 
-    public bool MayBePartitioned { get; init; }
+    /// <inheritdoc cref="Sources.ClusterSnapshot.ReachesMajority"/>
+    public bool ReachesMajority { get; init; } = true;
 
     public bool IsSlow { get; init; }
 

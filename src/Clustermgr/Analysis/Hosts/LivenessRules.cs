@@ -33,7 +33,7 @@ public static class LivenessRules
         var staysLive =
             !host.IsExpired && host.ProbeAgeAtListing >= (isBlobnode ? BlobnodeExpiresWithin : ServiceExpiresWithin);
         var mayHaveReturned = host.IsMemberFaulty || host.ProbeAgeAtListing < MemberAnalysis.HeartbeatsWithin;
-        var isUnreachable = host is { Probe: ProbeOutcome.Unreachable, IsVerified: true, MayBePartitioned: false };
+        var isUnreachable = host is { Probe: ProbeOutcome.Unreachable, IsVerified: true, ReachesMajority: true };
         return host switch
         {
             { HasNoDisksLeft: true } and ({ IsExpired: true } or { Probe: ProbeOutcome.Refused }) => Liveness.Retired,

@@ -46,7 +46,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             var incident = own.FirstOrDefault();
             yield return sign with
             {
-                Key = PageKey.ForRequestsThrough(access.Name),
+                Key = PageKey.ForRequestsThrough(new SidecarPages(analysis.Snapshot).NameOwnHost(access.Name)),
                 Scope = OutageScope.Local,
                 Incident = incident ?? sign.Incident,
                 Sentences = incident is null ? sign.Sentences : [],

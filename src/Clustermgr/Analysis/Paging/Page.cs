@@ -49,10 +49,19 @@ public sealed record Page(
     [JsonIgnore]
     public ImmutableArray<RemediationStep> Remediation { get; internal init; } = [];
 
-    /// <summary>Whether this exporter votes for the page. A stored page may have resolved long ago, so it gets no vote
-    /// until its fault is seen again. If it is still firing, the rules hold it.</summary>
+    /// <summary>False for a page that was restored or overruled, until its fault has lasted again. A stored page may
+    /// have resolved long ago.</summary>
     [JsonIgnore]
-    public bool HasVote => LastSeen is not null && State != PageState.Held;
+    public bool IsProven { get; internal init; }
+
+    /// <summary>Whether this exporter votes for the page. Without a vote, the rules hold a page that is firing.
+    /// </summary>
+    [JsonIgnore]
+    public bool HasVote => IsProven && State != PageState.Held;
+
+    /// <inheritdoc cref="SidecarPages.IsOverruled"/>
+    [JsonIgnore]
+    public bool IsOverruled { get; internal init; }
 
     /// <summary>When the hold-down began; null before that.</summary>
     internal DateTimeOffset? GoneSince { get; init; }

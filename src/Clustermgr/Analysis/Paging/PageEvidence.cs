@@ -27,6 +27,8 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
         ConditionKind.ReadRequestsFail,
     ];
 
+    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
+
     private readonly HashSet<ConditionKind> _unknown =
     [
         .. analysis
@@ -57,7 +59,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
             IsWarm(analysis) && analysis.Clients.SeemToWork ? [PageKey.Inferred] : []
         )
         from kind in (PageKind[])[PageKind.AllClientsFail, PageKind.SomeClientsFail]
-        select new PageKey(kind, subject),
+        select new PageKey(kind, new SidecarPages(analysis.Snapshot).NameOwnHost(subject)),
     ];
 
     /// <summary>Whether clients are known to write without an obstacle.</summary>
@@ -68,7 +70,9 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
     public bool IsPaused(Page page)
     {
         var requests = analysis.Clients.Requests;
-        var access = requests.Counted.FirstOrDefault(one => PageKey.ForRequestsThrough(one.Name) == page.Key);
+        var access = requests.Counted.FirstOrDefault(one =>
+            PageKey.ForRequestsThrough(_sidecar.NameOwnHost(one.Name)) == page.Key
+        );
         var (ofWrites, ofReads) = access is null ? (requests.Writes, requests.Reads) : requests.GetVerdicts(access);
         RequestVerdict[] verdicts =
         [
@@ -99,7 +103,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
     /// <summary>Only a page about requests needs a successful one to end.</summary>
     public bool CanSee(Page page) =>
         CanSee(page.Key.Kind)
-        && !new SidecarPages(analysis.Snapshot).HasLostCounters(page.Key)
+        && !_sidecar.HasLostCounters(page.Key)
         && !_unknown.Except(page.Key.IsAboutRequests ? [] : OfRequests).Any(page.Needs)
         && (Working.Contains(page.Key) || !_blocked.Contains(page.Key));
 

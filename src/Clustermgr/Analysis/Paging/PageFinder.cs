@@ -155,9 +155,9 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
 
     private PageKey GetDeadKey(string access)
     {
-        var all = new PageKey(PageKind.AllClientsFail, access);
+        var all = new PageKey(PageKind.AllClientsFail, _sidecar.NameOwnHost(access));
         var wereAllDead = before.IsOpen(all) || before.IsOpen(all with { Subject = PageKey.Others });
-        return analysis.Clients.Requests.AreAllDead || wereAllDead ? all : new(PageKind.SomeClientsFail, access);
+        return analysis.Clients.Requests.AreAllDead || wereAllDead ? all : all with { Kind = PageKind.SomeClientsFail };
     }
 
     private static PageCandidate AsOutage(PageCandidate candidate) =>

@@ -28,8 +28,7 @@ public sealed record PageKey(PageKind Kind, string Subject = "", string Host = "
     internal bool IsAboutRequests => IsAboutClients && Subject.StartsWith(Measured, StringComparison.Ordinal);
 
     /// <summary>Whether the page follows only from what the members answer, or fail to answer.</summary>
-    [JsonIgnore]
-    public bool IsInferredFromMembers => Kind == PageKind.MemberFault || (IsAboutClients && Subject == Inferred);
+    internal bool IsInferredFromMembers => Kind == PageKind.MemberFault || (IsAboutClients && Subject == Inferred);
 
     public PageLabels ToLabels() => new(LabelNames.ToLabel(Kind), Subject, Host, Disk);
 

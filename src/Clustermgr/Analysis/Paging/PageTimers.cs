@@ -8,10 +8,16 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
     /// <summary>The page of an outage's cause postpones the page about its impact by this time at most.</summary>
     public static readonly TimeSpan Postponement = TimeSpan.FromMinutes(10);
 
+    /// <summary>A page that was restored or overruled needs its fault for its delay, but no longer than this.</summary>
+    private static readonly TimeSpan MaxProof = TimeSpan.FromSeconds(90);
+
     private readonly TimeSpan _elapsed = Max(now - before.At ?? default, default);
 
     public TimeSpan GetTimeLeft(PageCandidate fault, bool isPostponed) =>
         Max(GetDelay(fault, isPostponed) - GetAge(fault), default);
+
+    public bool HasLasted(PageCandidate fault) =>
+        GetAge(fault) >= MaxProof || GetTimeLeft(fault, isPostponed: false) == TimeSpan.Zero;
 
     /// <summary>Returns how long a fault has lasted. It stops counting at the delay, which keeps faults.json as it
     /// is.</summary>
@@ -23,12 +29,13 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
         var age = before
             .Timers.Where(timer => timer.Trigger == fault.Trigger && (isShared || timer.Key == fault.Key))
             .Max(timer => (TimeSpan?)timer.Age);
-        var isCounting = age < GetDelay(fault, isPostponed: true) && !before.IsOpen(fault.Key);
+        var isProven = before.Open.Any(page => page.Key == fault.Key && page.IsProven);
+        var isCounting = age < GetDelay(fault, isPostponed: true) && !isProven;
         return (isCounting ? age + _elapsed : age) ?? default;
     }
 
     /// <param name="canSee">Whether a fault of this kind would be seen. Otherwise its timer rests.</param>
-    public IEnumerable<PageTimer> Advance(List<PageCandidate> seen, Func<PageKind, bool> canSee)
+    public IEnumerable<PageTimer> Advance(List<PageCandidate> seen, List<Page> open, Func<PageKind, bool> canSee)
     {
         var faults = seen.ToLookup(candidate => (candidate.Key, candidate.Trigger));
         foreach (var fault in faults)
@@ -38,7 +45,7 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
         foreach (var timer in before.Timers.Where(timer => !faults.Contains((timer.Key, timer.Trigger))))
         {
             var away = canSee(timer.Key.Kind) ? timer.Away + _elapsed : timer.Away;
-            if (away <= timer.Trigger.Tolerance)
+            if (away <= timer.Trigger.Tolerance && !open.Exists(page => page.Key == timer.Key && page.IsOverruled))
             {
                 yield return timer with
                 {

@@ -7,6 +7,9 @@ internal enum Sighting
     Unknown,
     Seen,
 
+    /// <summary>The fault is seen, and has been for long enough to prove a page that is in doubt.</summary>
+    Lasting,
+
     /// <summary>The fault is not seen now, but its end is still to come.</summary>
     Paused,
     Gone,
@@ -15,21 +18,34 @@ internal enum Sighting
 /// <summary>The transition function of an open page. docs/architecture.md has it as a table.</summary>
 internal static class PageTransition
 {
-    public static Page Advance(Page page, Sighting sighting, bool isOverruled, DateTimeOffset now) =>
-        sighting switch
+    /// <param name="isOverruled">Whether another sidecar votes 0 on the page now.</param>
+    public static Page Advance(Page page, Sighting sighting, bool isOverruled, DateTimeOffset now)
+    {
+        page = page with
         {
-            Sighting.Seen => page with { State = PageState.Firing, LastSeen = now, GoneSince = null },
+            IsProven = sighting == Sighting.Lasting || (page is { IsProven: true, IsOverruled: false } && !isOverruled),
+            IsOverruled = isOverruled,
+        };
+        return sighting switch
+        {
+            Sighting.Seen or Sighting.Lasting => page with
+            {
+                State = PageState.Firing,
+                LastSeen = now,
+                GoneSince = null,
+            },
             Sighting.Unknown => page with { State = PageState.Held, GoneSince = null },
             Sighting.Paused => page with { State = PageState.Paused, GoneSince = null },
-            _ => Recover(page, isOverruled, now),
+            _ => Recover(page, now),
         };
+    }
 
-    private static Page Recover(Page page, bool skipsHoldDown, DateTimeOffset now)
+    private static Page Recover(Page page, DateTimeOffset now)
     {
         // The successes that have ended the pause of requests count toward the hold-down.
         var hasSucceeded = page is { State: PageState.Paused, Key.IsAboutRequests: true };
         var since = page.GoneSince ?? (hasSucceeded ? page.LastSeen : null) ?? now;
-        var isOver = now - since >= page.HoldDown || skipsHoldDown;
-        return page with { State = isOver ? PageState.Resolved : PageState.Recovering, GoneSince = since };
+        var state = now - since >= page.HoldDown ? PageState.Resolved : PageState.Recovering;
+        return page with { State = state, GoneSince = since };
     }
 }

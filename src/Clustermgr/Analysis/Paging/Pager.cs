@@ -52,7 +52,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         var votes = new PageVotes(analysis, _evidence);
         var list = new PageList(
             [.. pages.Except(over).OrderBy(page => page.Key.Kind)],
-            [.. _timers.Advance(candidates, _evidence.CanSee)]
+            [.. _timers.Advance(candidates, pages, _evidence.CanSee)]
         )
         {
             At = _now,
@@ -71,16 +71,16 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
     private Page Advance(Page page, List<PageCandidate> seen)
     {
         var sighting =
-            seen.Count > 0 ? Sighting.Seen
+            seen.Exists(_timers.HasLasted) ? Sighting.Lasting
+            : seen.Count > 0 ? Sighting.Seen
             : !_evidence.CanSee(page) ? Sighting.Unknown
             : _evidence.IsPaused(page) ? Sighting.Paused
             : Sighting.Gone;
-        return PageTransition.Advance(
-            seen.Count > 0 ? Describe(page, seen) : page,
-            sighting,
-            _sidecar.SkipsHoldDown(page.Key),
-            _now
-        );
+        // As in the rules, a 0 for a whole kind ends only the pages on which this exporter has no vote.
+        var isOverruled =
+            _sidecar.IsOverruled(page.Key)
+            || (sighting == Sighting.Unknown && _sidecar.IsOverruled(new(page.Key.Kind)));
+        return PageTransition.Advance(seen.Count > 0 ? Describe(page, seen) : page, sighting, isOverruled, _now);
     }
 
     /// <summary>A fault that has come back must stay away for longer than it did the last time.</summary>
@@ -88,7 +88,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
     {
         var away = _now - before.Resolved.LastOrDefault(page => page.Key == key)?.GoneSince;
         var holdDown = away <= FlapWindow && away * 1.25 > _settings.HoldDown ? away.Value * 1.25 : _settings.HoldDown;
-        return new(key, _now, holdDown, "", "", []);
+        return new(key, _now, holdDown, "", "", []) { IsProven = true };
     }
 
     private Page Describe(Page page, List<PageCandidate> seen)
@@ -97,7 +97,7 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
         var firstSentence = sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject;
         return page with
         {
-            Title = incident?.Title ?? Incident.Shorten(firstSentence.TrimEnd('.')),
+            Title = Incident.Shorten(_sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.'))),
             Advice = incident?.Advise(sentences) ?? Incident.Join(sentences.Skip(1)),
             Cause = seen[0].Incident?.Cause,
             Remediation = incident?.Remediation ?? [],

@@ -2,12 +2,13 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Sidecars;
 
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>How the pages of a sidecar differ, because it can lose its network together with its member. Nothing here
 /// changes the pages of a central exporter.</summary>
-internal sealed class SidecarPages(ClusterSnapshot snapshot)
+public sealed class SidecarPages(ClusterSnapshot snapshot)
 {
     /// <summary>The faults that a process shows itself, without any member.</summary>
     private static readonly PageTrigger[] Measured =
@@ -19,10 +20,53 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
         PageTrigger.DiskHung,
     ];
 
-    public IEnumerable<PageCandidate> Find() => FindBlindness().Concat(FindIsolatedMember());
+    /// <summary>The access services whose requests this sidecar measures.</summary>
+    public IEnumerable<string> Access => snapshot.Access.All.Select(access => NameOwnHost(access.Name));
+
+    /// <summary>The votes of 0 of the other sidecars that look at the same thing as this one. That another sidecar
+    /// can read the members says nothing about this one, and requests through other access services can differ.
+    /// </summary>
+    public IEnumerable<PageLabels> ClearedByPeers =>
+        from report in snapshot.Sidecars.Select(peer => peer.Report).OfType<SidecarReport>()
+        let measuresTheSame = !Access.Except(report.Access ?? []).Any()
+        from clear in report.Clear
+        where !IsOfKind(clear, PageKind.MonitoringBlind)
+        where
+            measuresTheSame
+            || clear.Subject is not ("" or PageKey.Measured)
+            || !(IsOfKind(clear, PageKind.SomeClientsFail) || IsOfKind(clear, PageKind.AllClientsFail))
+        select clear;
+
+    /// <summary>While a sidecar is cut off, its QuorumDown also overrules what it infers from the members. Prometheus
+    /// still gets its vote on its own member, because there the other sidecars overrule that QuorumDown.</summary>
+    public bool IsOverruled(PageKey key) =>
+        (key.IsInferredFromMembers && snapshot.IsCutOff) || ClearedByPeers.Contains(key.ToLabels());
+
+    /// <summary>An access service on 127.0.0.1 is another one for each sidecar, so pages name it after its host.
+    /// </summary>
+    internal string NameOwnHost(string text)
+    {
+        var own = snapshot.Settings.Sidecar ? snapshot.Members[0].Name : snapshot.Settings.Beside;
+        foreach (var access in snapshot.Access.All.Where(access => own is not null && access.Url.IsLoopback))
+        {
+            var host = own![..(own!.LastIndexOf(':') is > 0 and var port ? port : own.Length)];
+            text = text.Replace(access.Name, $"{host}:{access.Url.Port}", StringComparison.Ordinal);
+        }
+        return text;
+    }
+
+    internal IEnumerable<PageCandidate> Find()
+    {
+        // Whatever else the members show, a sidecar is never silent without this page.
+        var cutOff = new PageCandidate(new(PageKind.QuorumDown), PageTrigger.ClusterBlind, null, ConditionKind.NoLeader)
+        {
+            Scope = OutageScope.Cluster,
+        };
+        return FindBlindness().Concat(FindIsolatedMember()).Concat(snapshot.IsCutOff ? [cutOff] : []);
+    }
 
     /// <summary>A sidecar that is cut off votes only on the quorum, its own member, and what it measures.</summary>
-    public bool CanSee(PageCandidate fault) =>
+    internal bool CanSee(PageCandidate fault) =>
         fault.Key switch
         {
             var key when HasLostCounters(key) => false,
@@ -34,7 +78,7 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
 
     /// <summary>The last verdict on a hung disk stays while its blobnode cannot be read, but is no vote: the other
     /// sidecars may see it recover.</summary>
-    public bool HasLostCounters(PageKey key) =>
+    internal bool HasLostCounters(PageKey key) =>
         key.Kind == PageKind.DiskHung
         && snapshot.Settings.Beside is not null
         && snapshot.DiskIo.ByHost.TryGetValue(key.Host, out var disks)
@@ -46,20 +90,16 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
 
     /// <summary>A sidecar that is partitioned with its member sees a lost quorum. The others can overrule it only
     /// after their election.</summary>
-    public PageCandidate DoubtLostQuorum(PageCandidate fault)
+    internal PageCandidate DoubtLostQuorum(PageCandidate fault)
     {
         if (
             fault.Key.Kind != PageKind.QuorumDown
-            || snapshot is not { MayBePartitioned: true, Settings.Beside: { } own }
+            || snapshot is not { ReachesMajority: false, Settings.Beside: { } own }
         )
         {
             return fault;
         }
         fault = fault.Waiting(snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader));
-        if (!snapshot.IsCutOff)
-        {
-            return fault;
-        }
         var unreachable = snapshot.Members.Where(member => !member.Up).Select(member => member.Name);
         // Without its fault, the incident lends the page its cause, but not its words.
         return (
@@ -75,10 +115,7 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
         );
     }
 
-    /// <summary>A lost quorum that the others rule out gets no hold-down, in which any election would revive it.
-    /// </summary>
-    public bool SkipsHoldDown(PageKey key) =>
-        key.Kind == PageKind.QuorumDown && snapshot.ClearedByPeers.Contains(key.ToLabels());
+    private static bool IsOfKind(PageLabels page, PageKind kind) => page.Page == LabelNames.ToLabel(kind);
 
     /// <summary>A sidecar that knows no other member must assume the worst, until another one overrules it.</summary>
     private IEnumerable<PageCandidate> FindBlindness()
@@ -109,7 +146,7 @@ internal sealed class SidecarPages(ClusterSnapshot snapshot)
     /// lost quorum. If the other hosts are really down, this page is a duplicate.</summary>
     private IEnumerable<PageCandidate> FindIsolatedMember() =>
         from member in snapshot.Members
-        where snapshot.Settings.Sidecar || (snapshot.MayBePartitioned && member.Name == snapshot.Settings.Beside)
+        where snapshot.Settings.Sidecar || (!snapshot.ReachesMajority && member.Name == snapshot.Settings.Beside)
         where member is { Up: true, Reading: { Raft.Leader: 0, Blobnodes.Writable: 0 } }
         select new PageCandidate(
             new(PageKind.MemberFault, member.Name),

@@ -7,34 +7,61 @@ public enum SidecarState
 
     /// <summary>An exporter answers, but is older, needs a login, or watches another cluster.</summary>
     WithoutVote,
+
+    /// <summary>The same report keeps arriving, as from a sidecar that has stopped polling.</summary>
+    Stalled,
     Gone,
 }
 
 /// <summary>What a sidecar knows of the sidecar of another member.</summary>
-/// <param name="Report">Null unless that sidecar is voting.</param>
-public sealed record SidecarRecord(string Member, ulong Node, SidecarState State, SidecarReport? Report = null)
+/// <param name="LastReport">Kept while that sidecar does not answer, because it may still send those alerts.</param>
+public sealed record SidecarRecord(string Member, ulong Node, SidecarState State, SidecarReport? LastReport = null)
 {
     /// <summary>A vote outlasts this many unanswered requests, so that one lost packet lets no page through.</summary>
     private const int MaxMisses = 2;
 
+    /// <summary>A vote outlasts this many equal reports, which take half a minute.</summary>
+    private const int MaxRepeats = 6;
+
     private int Misses { get; init; }
 
-    public bool Answers => Misses == 0 && State is SidecarState.Voting or SidecarState.WithoutVote;
+    private int Repeats { get; init; }
 
-    public bool IsDown => State == SidecarState.Gone || Report?.DeliveryFailure is not null;
+    /// <summary>Null unless that sidecar is voting.</summary>
+    public SidecarReport? Report => State == SidecarState.Voting ? LastReport : null;
+
+    public bool IsDown =>
+        State is SidecarState.Gone or SidecarState.Stalled
+        || Report is { DeliveryFailure: not null } or { NodeId: null };
 
     /// <inheritdoc cref="PeerSummary.Problem"/>
     public string? Problem =>
-        State switch
+        this switch
         {
-            SidecarState.NeverSeen => "has never answered",
-            SidecarState.WithoutVote => "is older than 1.8.0, needs a login or a certificate, or has another cluster",
-            SidecarState.Gone => "does not answer",
-            _ => Report?.DeliveryFailure is { } failure ? $"cannot deliver alerts: {failure}" : null,
+            { State: SidecarState.NeverSeen } => "has never answered",
+            { State: SidecarState.WithoutVote } =>
+                "is older than 1.9.0, needs a login or a certificate, or has another cluster",
+            { State: SidecarState.Stalled } => "keeps answering with an old report",
+            { State: SidecarState.Gone } => "does not answer",
+            { Report.DeliveryFailure: { } failure } => $"cannot deliver alerts: {failure}",
+            { Report.NodeId: null } => "cannot read its member",
+            _ => null,
         };
+
+    /// <param name="report">Null if the answer has no report for this cluster.</param>
+    public SidecarRecord AddAnswer(SidecarReport? report)
+    {
+        // The clocks of two hosts can differ, so only a change of the time shows that a report is fresh.
+        var repeats = report?.PolledAt == LastReport?.PolledAt ? Repeats + 1 : 0;
+        var state =
+            report?.PolledAt is null ? SidecarState.WithoutVote
+            : repeats > MaxRepeats ? SidecarState.Stalled
+            : SidecarState.Voting;
+        return new(Member, Node, state, report) { Repeats = repeats };
+    }
 
     public SidecarRecord AddMiss() =>
         State is SidecarState.NeverSeen or SidecarState.Gone ? this
         : Misses < MaxMisses ? this with { Misses = Misses + 1 }
-        : new(Member, Node, SidecarState.Gone);
+        : this with { State = SidecarState.Gone };
 }

@@ -1,3 +1,6 @@
+using Clustermgr.Client;
+using Clustermgr.Configuration;
+
 namespace Clustermgr.Sources.Sidecars;
 
 /// <summary>What a sidecar tells the other sidecars of its cluster, and doctor.</summary>
@@ -6,6 +9,8 @@ namespace Clustermgr.Sources.Sidecars;
 /// <param name="Sending">The labels of each alert that the sidecar keeps firing in Alertmanager, as one text.</param>
 /// <param name="NodeId">Null while the sidecar cannot read its member.</param>
 /// <param name="DeliveryFailure">Why no Alertmanager accepts its alerts; null if one does.</param>
+/// <param name="PolledAt">When its newest response arrived, by its own clock; null in version 1.8.0.</param>
+/// <param name="Access">The access services whose requests it measures; null in version 1.8.0.</param>
 public sealed record SidecarReport(
     string Cluster,
     int MemberPort,
@@ -13,10 +18,15 @@ public sealed record SidecarReport(
     IReadOnlyList<string> Sending,
     IReadOnlyList<PeerSummary> Peers,
     string? NodeId = null,
-    string? DeliveryFailure = null
+    string? DeliveryFailure = null,
+    string? PolledAt = null,
+    IReadOnlyList<string>? Access = null
 );
 
-public sealed record PageLabels(string Page, string Subject, string Host, string DiskId);
+public sealed record PageLabels(string Page, string Subject, string Host, string DiskId)
+{
+    internal static readonly PageLabels QuorumDown = new(LabelNames.ToLabel(PageKind.QuorumDown), "", "", "");
+}
 
 /// <param name="Problem">Completes "The sidecar of MEMBER"; null if that sidecar votes and delivers.</param>
 public sealed record PeerSummary(string Member, bool Down, string? Problem = null);

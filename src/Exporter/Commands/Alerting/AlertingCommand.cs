@@ -100,7 +100,16 @@ internal static class AlertingCommand
         var answers = new List<AlertmanagerAnswer>();
         foreach (var config in alerting.Alertmanagers)
         {
-            var delivery = await AlertmanagerSender.SendOnceAsync(config, alert, session.Time, ct);
+            await using var sender = new AlertmanagerSender(
+                config,
+                new(),
+                new(),
+                session.Time,
+                Serilog.Core.Logger.None
+            );
+            sender.Send(new(new Dictionary<string, AlertMessage> { [alert.Key] = alert }, Now: 0, now));
+            await sender.WaitUntilIdleAsync(ct);
+            var delivery = sender.Result!;
             answers.Add(new(config.Name, "the alert", delivery.Accepted, delivery.Detail));
             if (delivery.ClockWarning.Length > 0)
             {

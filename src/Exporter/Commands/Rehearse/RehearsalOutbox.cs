@@ -41,10 +41,7 @@ internal sealed class RehearsalOutbox : IAsyncDisposable
         var now = _time.GetUtcNow();
         var messages = firing.Select(message => AddRehearsalNotice(message, scenario));
         _sender.Send(new(messages.ToDictionary(message => message.Key), age.TotalSeconds, now));
-        while (!_sender.Idle.IsCompleted)
-        {
-            await _sender.Idle;
-        }
+        await _sender.WaitUntilIdleAsync(CancellationToken.None);
         if (!_isGroupingKnown && firing.Any() && HasDeliveredAll)
         {
             await _client.ReadGroupsAsync("rehearsal=\"true\"", WarnAboutGrouping, CancellationToken.None);

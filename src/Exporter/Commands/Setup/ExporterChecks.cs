@@ -70,6 +70,10 @@ internal static class ExporterChecks
         {
             yield return Check.Fail(Sidecars, $"this sidecar cannot deliver alerts: {failure}", "read its log");
         }
+        if (own.NodeId is null)
+        {
+            yield return Check.Fail(Sidecars, "this sidecar cannot read its member", "read its log");
+        }
         if (own.Peers.Count == 0)
         {
             yield return Check.Skip(Sidecars, "no other member is known, so there is no vote", "try again in a minute");
@@ -80,7 +84,11 @@ internal static class ExporterChecks
             yield return peer switch
             {
                 { Problem: null } => Check.Ok(Sidecars, detail),
-                { Down: true } => Check.Fail(Sidecars, detail, "start it, open its port, and run doctor on its host"),
+                { Down: true } => Check.Fail(
+                    Sidecars,
+                    detail,
+                    "check that it runs and its port is open, and run doctor on its host"
+                ),
                 _ => Check.Warn(
                     Sidecars,
                     $"no vote: {detail}",

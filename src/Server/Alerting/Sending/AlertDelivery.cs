@@ -3,14 +3,17 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <param name="IsRetriable">Whether a retry may succeed. False for an invalid request (HTTP 400).</param>
+/// <param name="IsRetriable">Whether a retry may succeed. False if the alerts themselves were refused.</param>
 internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetriable)
 {
-    /// <summary>With more clock skew than this, Alertmanager resolves alerts too early or too late.</summary>
+    /// <summary>More clock skew than this shows in the times of texts and of the history.</summary>
     private static readonly TimeSpan MaxClockDifference = TimeSpan.FromSeconds(30);
 
     /// <summary>A warning about clock skew between the exporter and Alertmanager; empty if none was detected.</summary>
     public string ClockWarning { get; private init; } = "";
+
+    /// <summary>Alertmanager's time, rounded down to seconds; null if the response has none.</summary>
+    public DateTimeOffset? Date { get; private init; }
 
     public bool Accepted => Outcome == Outcome.Ok;
 
@@ -19,14 +22,15 @@ internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetr
     {
         if (date - now is not { } ahead || ahead.Duration() <= MaxClockDifference)
         {
-            return this;
+            return this with { Date = date };
         }
         var difference = DurationText.Format(TimeSpan.FromSeconds(Math.Round(ahead.Duration().TotalSeconds)));
         return this with
         {
+            Date = date,
             ClockWarning =
                 $"the clock here is {difference} {(ahead > TimeSpan.Zero ? "behind" : "ahead of")} Alertmanager's, and "
-                + "alerts resolve too early or too late; synchronize the clocks",
+                + "the times in texts differ by as much; synchronize the clocks",
         };
     }
 

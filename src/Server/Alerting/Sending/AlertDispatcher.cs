@@ -12,7 +12,8 @@ internal sealed class AlertDispatcher
     public static readonly TimeSpan Expiry = TimeSpan.FromSeconds(4 * DeliveredAlerts.ResendSeconds);
 
     /// <summary>The longer expiry for alerts that are saved to disk, so they keep firing while the exporter
-    /// restarts.</summary>
+    /// restarts. No sender can shorten an expiry, so a sidecar, which may die with a false page, never uses it.
+    /// </summary>
     private static readonly TimeSpan ExpiryOverRestarts = SavedAlerts.MaxAge;
 
     /// <summary>External labels that only annotation templates use. They are removed before an alert is sent, as in
@@ -21,42 +22,39 @@ internal sealed class AlertDispatcher
 
     private double? _scrapedSinceSeconds;
 
-    /// <summary>Null in a central exporter.</summary>
-    public SidecarGate? Gate { get; set; }
-
     /// <param name="now">The monotonic time in seconds if the exporter is being scraped; otherwise null.</param>
     public void SetScraped(double? now) => _scrapedSinceSeconds = now is null ? null : _scrapedSinceSeconds ?? now;
 
     /// <param name="sends">False while the exporter stands by because Prometheus sends the alerts.</param>
-    /// <param name="isSaved">Whether sent alerts are persisted across restarts.</param>
+    /// <param name="outlastsRestarts">Whether sent alerts must stay open while this exporter is down.</param>
     /// <param name="withWatchdog">Whether to include the always-firing watchdog alert.</param>
     public IEnumerable<AlertMessage> GetMessages(
         ClusterRuleEvaluator cluster,
         Instant at,
         bool sends,
-        bool isSaved,
+        bool outlastsRestarts,
         bool withWatchdog,
         DateTimeOffset wall,
-        AlertingConfig config
+        AlertingConfig config,
+        Func<ActiveAlert, bool>? mayOpen = null
     )
     {
         foreach (var alert in cluster.Active.Where(alert => withWatchdog || !DirectRules.IsWatchdog(alert.Rule)))
         {
-            var restarts = isSaved && sends && !DirectRules.IsWatchdog(alert.Rule);
+            var restarts = outlastsRestarts && sends && !DirectRules.IsWatchdog(alert.Rule);
             var expiry = restarts ? ExpiryOverRestarts : Expiry;
             if (CreateMessage(alert, cluster, at, wall, expiry, config) is not { } message)
             {
                 continue;
             }
             alert.WasSent |= sends;
-            message = message with
+            yield return message with
             {
                 Sending =
-                    sends ? Sending.Always
-                    : IsTakenOver(alert, at.MonotonicSeconds) ? Sending.Never
-                    : Sending.UntilTakenOver,
+                    sends && mayOpen?.Invoke(alert) is not false ? Sending.Always
+                    : IsTakenOver(alert, at.MonotonicSeconds) && !sends ? Sending.Never
+                    : Sending.WhileOpen,
             };
-            yield return Gate?.Restrict(message, alert, cluster.Rules, wall) ?? message;
         }
     }
 
@@ -75,16 +73,12 @@ internal sealed class AlertDispatcher
             return null;
         }
         alert.StartsAt ??= wall - TimeSpan.FromSeconds(at.MonotonicSeconds - alert.FiredAt!.Value);
-        var ends = wall + expiry;
         var (name, site) = (alert.Labels["cluster"], cluster.Site);
         return new(
             [.. labels],
             alert.GetTexts(at, site).Annotations,
-            // Alertmanager rejects an alert that ends before it starts, which can happen if the clock was set back.
-            alert.StartsAt.Value < ends
-                ? alert.StartsAt.Value
-                : ends,
-            ends,
+            alert.StartsAt.Value,
+            wall + expiry,
             Resolved: false,
             site.Page is null ? ""
                 : name == DirectRules.AllClusters ? site.Page.AbsoluteUri

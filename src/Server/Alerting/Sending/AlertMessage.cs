@@ -22,13 +22,17 @@ internal sealed record AlertMessage(
 
     public Sending Sending { get; init; }
 
-    /// <summary>Whether the alert may stem from this host's own network. It then waits until Alertmanager has been
-    /// reachable for a while, in which the exporter looks again.</summary>
-    public bool NeedsSteadyLink { get; init; }
+    /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
+    public bool IsUnconfirmed { get; init; }
 
-    /// <summary>Returns the resolved form of this alert. The end time is never before the start time, even if the clock
-    /// was set back, because Alertmanager would reject the alert.</summary>
-    public AlertMessage End(DateTimeOffset at) => this with { EndsAt = at < StartsAt ? StartsAt : at, Resolved = true };
+    /// <summary>Converts the times to Alertmanager's clock, which alone decides whether an alert has ended. It
+    /// rejects an alert that ends before it starts, as happens if this clock was set back.</summary>
+    public AlertMessage ToClock(DateTimeOffset nowThere, DateTimeOffset nowHere)
+    {
+        var (starts, ends) = (StartsAt + (nowThere - nowHere), EndsAt + (nowThere - nowHere));
+        ends = Resolved && ends > nowThere ? nowThere : ends;
+        return this with { StartsAt = starts < ends ? starts : ends, EndsAt = ends };
+    }
 
     /// <summary>Creates the request body for POST /api/v2/alerts.</summary>
     public static HttpContent CreateContent(IEnumerable<AlertMessage> messages) =>

@@ -1,4 +1,9 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Client;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
@@ -10,17 +15,29 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     /// configuration.</summary>
     private const double DrainSeconds = 300;
 
+    /// <summary>The heartbeat stops when no Alertmanager has accepted a request for this long.</summary>
+    private const double MaxSilenceSeconds = 300;
+
     private readonly AlertDispatcher _dispatcher = new();
     private readonly Heartbeat _heartbeat = new(services.Names, services.Time, services.Log);
     private ImmutableArray<AlertmanagerSender> _senders = [];
     private readonly List<(AlertmanagerSender Sender, double Until)> _draining = [];
+    private SidecarGate? _gate;
     private double _now;
+    private double _answeredAt;
 
     public AlertingConfig? Config { get; private set; }
 
-    /// <summary>Completes when no request to Alertmanager is in flight.</summary>
-    public Task Idle =>
-        Task.WhenAll(_senders.Concat(_draining.Select(removed => removed.Sender)).Select(sender => sender.Idle));
+    /// <summary>Completes when no request is in flight.</summary>
+    public Task Idle => Task.WhenAll(AllSenders.Select(sender => sender.Idle).Append(_heartbeat.Idle));
+
+    /// <summary>Null unless the last request to every Alertmanager has failed.</summary>
+    private string? Failure =>
+        !_senders.IsEmpty && _senders.All(sender => sender.Result is { Accepted: false })
+            ? $"{_senders[0].Name}: {LabelNames.ToLabel(_senders[0].Result!.Outcome)}"
+            : null;
+
+    private IEnumerable<AlertmanagerSender> AllSenders => _senders.Concat(_draining.Select(removed => removed.Sender));
 
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
     public ImmutableArray<AlertmanagerSender> CreateSenders(AlertingConfig? config) =>
@@ -56,6 +73,8 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
                 _draining.Add((sender, _now + DrainSeconds));
             }
         }
+        // The other sidecars must not resolve what this one renews after a restart.
+        ReportToPeers(senders.SelectMany(sender => sender.Delivered));
     }
 
     /// <param name="now">The monotonic time in seconds.</param>
@@ -63,9 +82,10 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     public bool? Send(ImmutableArray<ClusterRuleEvaluator> clusters, int sample, double now, DateTimeOffset wall)
     {
         _now = now;
-        _dispatcher.Gate = services.Registry.Sidecar is { } own
-            ? new(own.Publication.Analysis, _dispatcher.Gate)
-            : null;
+        _answeredAt = Failure is null ? now : _answeredAt;
+        var own = services.Registry.Sidecar?.Publication.Analysis;
+        _gate = own is null ? null : _gate ?? new();
+        _gate?.Advance(own!.Snapshot, now, _answeredAt);
         DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {
@@ -76,7 +96,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         var unscraped = services.ExporterMetrics.TimeSinceScrape >= config.UnscrapedAfter;
         _dispatcher.SetScraped(unscraped ? null : now);
         var sends = config.SendAlways || unscraped;
-        var isSaved = file is { IsWritable: true };
+        var outlastsRestarts = file is { IsWritable: true } && own is null;
         // Watchdog and heartbeat signal that the alerting pipeline works, so withhold them if a built-in rule fails.
         var isWorking = !clusters.Any(cluster => cluster.IsImpaired);
         var alerts = clusters
@@ -85,10 +105,11 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
                     cluster,
                     cluster.CreateInstant(sample, wall),
                     sends,
-                    isSaved,
+                    outlastsRestarts,
                     isWorking,
                     wall,
-                    config
+                    config,
+                    alert => own is null || MayOpen(alert, cluster.Rules, own)
                 )
             )
             // Relabeling can give two alerts the same labels, and Alertmanager treats those as one alert.
@@ -96,35 +117,39 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             .ToDictionary(alert => alert.Key, StringComparer.Ordinal);
         foreach (var sender in _senders)
         {
-            sender.Send(CreateFiring(alerts, now, wall) with { ProbesLink = _dispatcher.Gate is not null });
+            sender.Send(new(alerts, now, wall) { Gate = _gate });
         }
         ReportToPeers(alerts.Values);
         var sent = _senders.SelectMany(sender =>
             sender.Delivered.Select(alert => SentAlert.Create(sender.Name, alert))
         );
         file?.Save(clusters, [.. sent], sends, now, wall);
-        if (isWorking && config.HeartbeatUrl is { } url)
+        if (isWorking && now - _answeredAt < MaxSilenceSeconds && config.HeartbeatUrl is { } url)
         {
             _heartbeat.SendIfDue(url, config.HeartbeatProxy, now);
         }
         return sends;
     }
 
-    private FiringAlerts CreateFiring(Dictionary<string, AlertMessage> alerts, double now, DateTimeOffset wall) =>
-        _dispatcher.Gate is { } gate
-            ? new(alerts, now, wall) { MayResolve = gate.MayResolve, RepeatsResolved = !gate.MissesPeer }
-            : new(alerts, now, wall);
+    private bool MayOpen(ActiveAlert alert, AlertRules rules, ClusterAnalysis own)
+    {
+        if (alert.Labels["cluster"] != own.Snapshot.Cluster || rules.Profile.Shipped != RuleProfile.Compact)
+        {
+            return true;
+        }
+        if (!Enum.TryParse<PageKind>(alert.Rule.ShortName, out var kind))
+        {
+            return alert is { IsActiveNow: true, Restored: false } && _gate!.MayOpenWithoutVote;
+        }
+        var key = new PageKey(kind, alert.Labels["subject"], alert.Labels["host"], alert.Labels["disk_id"]);
+        return own.Paging.Open.Any(page => page.Key == key && _gate!.MayOpen(page));
+    }
 
     private void ReportToPeers(IEnumerable<AlertMessage> alerts)
     {
         var telemetry = services.Telemetry.Alerting;
-        telemetry.Sending =
-        [
-            .. alerts.Where(alert => alert.Sending is Sending.Always or Sending.WhileOpen).Select(alert => alert.Key),
-        ];
-        telemetry.DeliveryFailure = _senders.Any(sender => sender.Failure is null)
-            ? null
-            : _senders.FirstOrDefault()?.Failure;
+        telemetry.Sending = [.. alerts.Where(alert => alert.Sending != Sending.Never).Select(alert => alert.Key)];
+        telemetry.DeliveryFailure = Failure;
     }
 
     /// <summary>Resolves all alerts at Alertmanagers that were removed from the configuration.</summary>
@@ -132,7 +157,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     {
         foreach (var removed in _draining.ToList())
         {
-            removed.Sender.Send(CreateFiring([], now, wall));
+            removed.Sender.Send(new(ImmutableDictionary<string, AlertMessage>.Empty, now, wall) { Gate = _gate });
             if (removed.Sender.AllResolutionsDelivered || now > removed.Until)
             {
                 _draining.Remove(removed);
@@ -143,7 +168,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var sender in _senders.Concat(_draining.Select(removed => removed.Sender)))
+        foreach (var sender in AllSenders)
         {
             await sender.DisposeAsync();
         }

@@ -39,7 +39,9 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         var changes = string.Join(
             '\n',
             kept.Select(alert => $"{alert.Labels} {alert.State} {alert.WasSent} {alert.StartsAt:O}")
-                .Concat(sent.Select(alert => $"{alert.Alertmanager} {string.Join(' ', alert.Labels)}"))
+                .Concat(
+                    sent.Select(alert => $"{alert.Alertmanager} {alert.Unconfirmed} {string.Join(' ', alert.Labels)}")
+                )
         );
         changes += sends;
         var isRecent = now - _savedAtSeconds < SavedAlerts.SaveInterval.TotalSeconds;

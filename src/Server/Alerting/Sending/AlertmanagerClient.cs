@@ -174,7 +174,7 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
         return new(
             isLogin ? Outcome.Auth : Outcome.HttpError,
             $"HTTP {status}{(reason.Length > 0 ? ": " : "")}{reason}",
-            isLogin || status is < 400 or 408 or 429 or >= 500
+            IsRetriable: status is not (400 or 413 or 422)
         );
     }
 

@@ -29,7 +29,6 @@ internal sealed class AlertmanagerSender(
 
     /// <summary>Alerts delivered before a restart or reload, held here until the host name has been resolved.</summary>
     private ImmutableArray<AlertMessage> _restored = [];
-    private Outcome _outcome = Outcome.Ok;
     private Task _resolving = Task.CompletedTask;
     private Task _running = Task.CompletedTask;
 
@@ -37,8 +36,8 @@ internal sealed class AlertmanagerSender(
 
     public string Name => config.Name;
 
-    /// <summary>Why the last request reached no address; null if it reached one.</summary>
-    public string? Failure { get; private set; }
+    /// <summary>The result of the last request. A failure counts only if no address accepts alerts.</summary>
+    public AlertDelivery? Result { get; private set; }
 
     /// <summary>The alerts that were sent, or are being sent, to any address and are not yet resolved there.</summary>
     public ImmutableArray<AlertMessage> Delivered
@@ -52,8 +51,8 @@ internal sealed class AlertmanagerSender(
                     .. _recipients
                         .Values.SelectMany(recipient => recipient.Delivered.Firing)
                         .Concat(_restored)
-                        .Concat(_firing.Alerts.Values.Where(alert => alert.Sending == Sending.Always))
-                        .OrderByDescending(alert => alert.EndsAt)
+                        .OrderByDescending(alert => (!alert.IsUnconfirmed, alert.EndsAt))
+                        .Concat(GetNew().Select(alert => alert with { IsUnconfirmed = true }))
                         .DistinctBy(alert => alert.Key),
                 ];
             }
@@ -83,7 +82,7 @@ internal sealed class AlertmanagerSender(
     public void Restore(ImmutableArray<AlertMessage> delivered) => _restored = delivered;
 
     /// <summary>Starts sending the due alerts to each address, without waiting. The next call retries
-    /// failures.</summary>
+    /// failures. If nothing is due, an empty list tests whether alerts would arrive.</summary>
     public void Send(FiringAlerts firing)
     {
         lock (_gate)
@@ -92,16 +91,10 @@ internal sealed class AlertmanagerSender(
             foreach (var recipient in _recipients.Values)
             {
                 recipient.Delivered.Update(firing);
-                recipient.IsProbeDue = firing.ProbesLink;
+                recipient.IsDue = true;
             }
             UpdateQueueLength();
-            var isDue =
-                _recipients.Values.Any(IsDue)
-                || (
-                    !_recipients.Values.Any(recipient => recipient.IsListed)
-                    && (firing.ProbesLink || CountInitialBacklog() > 0)
-                );
-            if (isDue && _resolving.IsCompleted)
+            if (_resolving.IsCompleted)
             {
                 _resolving = Run(ResolveAsync);
             }
@@ -109,79 +102,32 @@ internal sealed class AlertmanagerSender(
         }
     }
 
+    public async Task WaitUntilIdleAsync(CancellationToken ct)
+    {
+        while (!_running.IsCompleted)
+        {
+            await _running.WaitAsync(ct);
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        while (!_running.IsCompleted)
-        {
-            await _running;
-        }
+        await WaitUntilIdleAsync(CancellationToken.None);
         telemetry.Remove(Name);
         _stop.Dispose();
     }
 
-    /// <summary>Sends one alert to every address without retrying. Returns a successful result if there is
-    /// one.</summary>
-    public static async Task<AlertDelivery> SendOnceAsync(
-        AlertmanagerConfig config,
-        AlertMessage alert,
-        TimeProvider time,
-        CancellationToken ct
-    )
+    private AlertmanagerClient CreateClient(IPAddress address)
     {
-        var (addresses, failure) = await ResolveAsync(config, new NameResolver(), time, ct);
-        if (failure is { } unresolved)
-        {
-            return unresolved;
-        }
-        var tls = CollectorFactory.CreateTlsOptions(config.Tls);
-        var deliveries = await Task.WhenAll(
-            addresses.Select(async address =>
-            {
-                using var client = CreateClient(config, tls, address, time);
-                return await client.SendAsync([alert], ct);
-            })
+        var fixedName = new NameResolver(host =>
+            config.Proxy is null && host == config.Url.DnsSafeHost
+                ? Task.FromResult<IPAddress[]>([address])
+                : Dns.GetHostAddressesAsync(host)
         );
-        return deliveries.MaxBy(delivery => delivery.Accepted)!;
-    }
-
-    private static AlertmanagerClient CreateClient(
-        AlertmanagerConfig config,
-        TlsOptions? tls,
-        IPAddress address,
-        TimeProvider time
-    )
-    {
-        var names = config.Proxy is null
-            ? new NameResolver(host =>
-                host == config.Url.DnsSafeHost
-                    ? Task.FromResult<IPAddress[]>([address])
-                    : Dns.GetHostAddressesAsync(host)
-            )
-            : new NameResolver();
-        return AlertmanagerClient.Create(config, tls, names, time);
-    }
-
-    private static async Task<(IPAddress[] Addresses, AlertDelivery? Failure)> ResolveAsync(
-        AlertmanagerConfig config,
-        NameResolver names,
-        TimeProvider time,
-        CancellationToken ct
-    )
-    {
-        if (config.Proxy is not null)
-        {
-            return ([IPAddress.None], null); // the proxy resolves the name
-        }
-        try
-        {
-            var resolving = names.ResolveAsync(config.Url.DnsSafeHost, ct);
-            return (await resolving.WaitAsync(config.Timeout, time, ct), null);
-        }
-        catch (Exception e) when (e is TimeoutException or SocketException)
-        {
-            return ([], AlertDelivery.FromException(e, config.Url, config.Timeout));
-        }
+        return connect is null
+            ? AlertmanagerClient.Create(config, _tls, fixedName, time)
+            : new(config, connect(), time);
     }
 
     /// <summary>Runs a task in the background until it completes or the sender is disposed. Requires the
@@ -214,14 +160,24 @@ internal sealed class AlertmanagerSender(
     /// use.</summary>
     private async Task ResolveAsync(CancellationToken ct)
     {
-        var (addresses, failure) = await ResolveAsync(config, names, time, ct);
+        IPAddress[] addresses = [IPAddress.None]; // a proxy resolves the name itself
+        try
+        {
+            if (config.Proxy is null)
+            {
+                addresses = await names.ResolveAsync(config.Url.DnsSafeHost, ct).WaitAsync(config.Timeout, time, ct);
+            }
+        }
+        catch (Exception e) when (e is TimeoutException or SocketException)
+        {
+            lock (_gate)
+            {
+                RecordResult(AlertDelivery.FromException(e, config.Url, config.Timeout), CountInitialBacklog());
+            }
+            return;
+        }
         lock (_gate)
         {
-            if (failure is { } unresolved)
-            {
-                RecordResult(unresolved, CountInitialBacklog());
-                return;
-            }
             foreach (var address in addresses.Except(_recipients.Keys))
             {
                 var recipient = _recipients[address] = new();
@@ -241,18 +197,16 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Whether an address has alerts waiting to be sent. The caller must hold the lock.</summary>
-    private static bool IsDue(Recipient recipient) =>
-        recipient.IsListed && (recipient.IsProbeDue || recipient.Delivered.GetDue().Any());
+    private IEnumerable<AlertMessage> GetNew() => _firing.Alerts.Values.Where(alert => alert.Sending == Sending.Always);
 
     /// <summary>Counts the alerts that a newly found address would receive. The caller must hold the lock.</summary>
-    private int CountInitialBacklog() =>
-        _restored.Length + _firing.Alerts.Values.Count(alert => alert.Sending == Sending.Always);
+    private int CountInitialBacklog() => _restored.Length + GetNew().Count();
 
-    /// <summary>Starts a request to each idle address that has alerts due. The caller must hold the lock.</summary>
+    /// <summary>Starts a request to each idle address that is due. The caller must hold the lock.</summary>
     private void SendToIdle()
     {
-        foreach (var (address, recipient) in _recipients.Where(entry => !entry.Value.IsSending && IsDue(entry.Value)))
+        var idle = _recipients.Where(entry => entry.Value is { IsListed: true, IsDue: true, IsSending: false });
+        foreach (var (address, recipient) in idle)
         {
             recipient.IsSending = true;
             _ = Run(ct => SendAsync(address, recipient, ct));
@@ -263,54 +217,56 @@ internal sealed class AlertmanagerSender(
     {
         try
         {
-            using var client = connect is null
-                ? CreateClient(config, _tls, address, time)
-                : new AlertmanagerClient(config, connect(), time);
-            while (TakeDue(recipient, out var now) is { } batch)
-            {
-                var delivery = await client.SendAsync(batch, ct);
-                lock (_gate)
-                {
-                    recipient.IsAccepting = delivery.Accepted;
-                    recipient.Delivered.ReachedSince = delivery.IsRetriable
-                        ? null
-                        : recipient.Delivered.ReachedSince ?? _firing.Now;
-                    // Treat a batch rejected as invalid as done, because retrying it would block all other alerts.
-                    // After a timeout or an HTTP error the batch may have arrived, so track it and send it again.
-                    if (!delivery.IsRetriable || delivery.Outcome is Outcome.Timeout or Outcome.HttpError)
-                    {
-                        recipient.Delivered.Add(batch, now, isAccepted: !delivery.IsRetriable);
-                    }
-                    RecordResult(delivery, batch.Count);
-                    if (delivery.IsRetriable)
-                    {
-                        recipient.IsSending = false;
-                        return;
-                    }
-                }
-            }
+            using var client = CreateClient(address);
+            while (TakeDue(recipient, out var now) is { } due && await PostAsync(client, recipient, due, now, ct)) { }
         }
-        catch
+        finally
         {
-            lock (_gate)
-            {
-                recipient.IsSending = false;
-            }
-            throw;
+            recipient.IsSending = false;
         }
     }
 
-    /// <summary>Returns the next batch for an address, or null after marking it idle if nothing is due.</summary>
+    /// <summary>Returns the next batch for an address; null if no request is due.</summary>
     private List<AlertMessage>? TakeDue(Recipient recipient, out double now)
     {
         lock (_gate)
         {
-            now = _firing.Now;
             List<AlertMessage> due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
-            recipient.IsSending = due.Count > 0 || recipient.IsProbeDue;
-            recipient.IsProbeDue = false;
-            return recipient.IsSending ? due : null;
+            var isDue = due.Count > 0 || recipient.IsDue;
+            (now, recipient.IsDue) = (_firing.Now, false);
+            return isDue ? due : null;
         }
+    }
+
+    /// <summary>Returns false if the request must be repeated after the next evaluation.</summary>
+    private async Task<bool> PostAsync(
+        AlertmanagerClient client,
+        Recipient recipient,
+        List<AlertMessage> due,
+        double now,
+        CancellationToken ct
+    )
+    {
+        // The first request to an address is empty, and only reads its clock.
+        var nowThere = recipient.Date + time.GetElapsedTime(recipient.DateReadAt);
+        var sent = nowThere is null ? [] : due;
+        var delivery = await client.SendAsync(sent.Select(one => one.ToClock(nowThere!.Value, time.GetUtcNow())), ct);
+        lock (_gate)
+        {
+            recipient.IsAccepting = delivery.Accepted;
+            // A batch that was refused counts as done, because retrying it would block all other alerts.
+            if (!delivery.IsRetriable)
+            {
+                (recipient.Date, recipient.DateReadAt) = (delivery.Date ?? time.GetUtcNow(), time.GetTimestamp());
+                recipient.Delivered.Add(sent, now);
+            }
+            else if (delivery.Outcome is Outcome.Timeout or Outcome.HttpError)
+            {
+                recipient.Delivered.AddUnconfirmed(sent, now);
+            }
+            RecordResult(delivery, delivery.IsRetriable ? due.Count : sent.Count);
+        }
+        return !delivery.IsRetriable;
     }
 
     /// <summary>Updates the queue length metric from the address with the smallest backlog. Requires the
@@ -341,12 +297,11 @@ internal sealed class AlertmanagerSender(
         {
             log.Warning("{Alertmanager:l}: {Warning:l}", Name, delivery.ClockWarning);
         }
-        if (delivery.Outcome != _outcome)
+        if (delivery.Outcome != (Result?.Outcome ?? Outcome.Ok))
         {
-            _outcome = delivery.Outcome;
             Log(delivery);
         }
-        Failure = delivery.IsRetriable ? $"{Name}: {LabelNames.ToLabel(delivery.Outcome)}" : null;
+        Result = delivery;
         if (alerts == 0)
         {
             return;
@@ -384,8 +339,14 @@ internal sealed class AlertmanagerSender(
 
         public bool IsSending { get; set; }
 
-        public bool IsProbeDue { get; set; }
+        /// <summary>Whether the latest evaluation still needs its request.</summary>
+        public bool IsDue { get; set; } = true;
 
         public bool IsAccepting { get; set; }
+
+        /// <summary>Alertmanager's time in its last response; null until it has answered.</summary>
+        public DateTimeOffset? Date { get; set; }
+
+        public long DateReadAt { get; set; }
     }
 }

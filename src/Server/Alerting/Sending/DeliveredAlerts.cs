@@ -10,17 +10,9 @@ internal sealed class DeliveredAlerts
     /// address.</summary>
     private const double ResolvedRetentionSeconds = 15 * 60;
 
-    /// <summary>Enough to poll the members and the other sidecars again, and to evaluate the rules.</summary>
-    private const double SteadySeconds = 30;
-
     private readonly Dictionary<string, Delivery> _delivered = new(StringComparer.Ordinal);
 
     private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
-
-    /// <summary>Since when every request has reached this address, in monotonic seconds.</summary>
-    public double? ReachedSince { get; set; }
-
-    private bool IsLinkSteady => _firing.Now - ReachedSince >= SteadySeconds;
 
     public bool IsEmpty => _delivered.Count == 0;
 
@@ -36,7 +28,7 @@ internal sealed class DeliveredAlerts
     public void Restore(IEnumerable<AlertMessage> alerts, FiringAlerts firing)
     {
         _firing = firing;
-        Add(alerts, firing.Now, isAccepted: false);
+        Add(alerts, firing.Now, isDue: true);
         Update(firing);
     }
 
@@ -76,42 +68,48 @@ internal sealed class DeliveredAlerts
     /// sent.</summary>
     public IEnumerable<AlertMessage> GetDue() =>
         _firing
-            .Alerts.Values.Where(alert => IsDue(alert) && (!alert.NeedsSteadyLink || IsLinkSteady))
+            .Alerts.Values.Where(IsDue)
             .Concat(
-                _delivered
-                    .Values.Where(delivered =>
-                        delivered.EndedAt is not null && !_firing.Alerts.ContainsKey(delivered.Message.Key)
-                    )
-                    .Where(delivered => _firing.MayResolve(delivered.Message.Key))
-                    .Where(delivered =>
-                        !delivered.Message.Resolved || (_firing.RepeatsResolved && IsResendDue(delivered))
-                    )
-                    .Select(delivered => delivered.Message.End(delivered.EndedAt!.Value.Wall))
+                from delivered in _delivered.Values
+                where delivered.EndedAt is not null && !_firing.Alerts.ContainsKey(delivered.Message.Key)
+                where _firing.Gate?.MayResolve(delivered.Message.Key) is not false
+                where
+                    !delivered.Message.Resolved
+                    || (_firing.Gate?.RepeatsResolved is not false && IsResendDue(delivered))
+                select delivered.Message with
+                {
+                    EndsAt = delivered.EndedAt!.Value.Wall,
+                    Resolved = true,
+                }
             )
             .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
 
-    /// <param name="isAccepted">False if delivery is uncertain; the alerts then stay due.</param>
-    public void Add(IEnumerable<AlertMessage> alerts, double now, bool isAccepted)
+    /// <summary>Tracks alerts that may have arrived, so that they are resolved later. They stay due.</summary>
+    public void AddUnconfirmed(IEnumerable<AlertMessage> alerts, double now) =>
+        Add(
+            alerts
+                .Where(alert =>
+                    !alert.Resolved && _delivered.GetValueOrDefault(alert.Key)?.Message.Resolved is not false
+                )
+                .Select(alert => alert with { IsUnconfirmed = true }),
+            now,
+            isDue: true
+        );
+
+    public void Add(IEnumerable<AlertMessage> alerts, double now, bool isDue = false)
     {
         foreach (var alert in alerts)
         {
             var before = _delivered.GetValueOrDefault(alert.Key);
-            if (alert.Resolved && !isAccepted)
+            _delivered[alert.Key] = new(alert, now)
             {
-                continue;
-            }
-            _delivered[alert.Key] = new(alert, isAccepted ? now : double.NegativeInfinity)
-            {
-                AcceptedAt = isAccepted ? now : before?.AcceptedAt,
+                IsResentEarly = isDue,
                 // The alert may have stopped firing while the request was in flight.
                 EndedAt =
                     alert.Resolved ? before?.EndedAt
                     : _firing.Alerts.ContainsKey(alert.Key) ? null
                     : (_firing.Now, _firing.Wall),
-                Until = Math.Max(
-                    before?.Until ?? 0,
-                    alert.Resolved ? 0 : now + (alert.EndsAt - _firing.Wall).TotalSeconds
-                ),
+                Until = now + (alert.EndsAt - _firing.Wall).TotalSeconds,
             };
         }
     }
@@ -122,13 +120,8 @@ internal sealed class DeliveredAlerts
         {
             return alert.Sending == Sending.Always;
         }
-        return IsResendDue(delivered)
-            && alert.Sending switch
-            {
-                Sending.Always or Sending.UntilTakenOver => true,
-                Sending.WhileOpen => _firing.Now - delivered.AcceptedAt <= 2 * ResendSeconds,
-                _ => false,
-            };
+        var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
+        return IsResendDue(delivered) && (isOpen || alert.Sending == Sending.Always);
     }
 
     private bool IsResendDue(Delivery delivered) =>
@@ -137,13 +130,10 @@ internal sealed class DeliveredAlerts
     /// <param name="At">When the message was last delivered, in monotonic seconds.</param>
     private sealed record Delivery(AlertMessage Message, double At)
     {
-        /// <summary>When Alertmanager last accepted the alert; null if this sender has not seen that.</summary>
-        public double? AcceptedAt { get; init; }
-
         /// <summary>When the alert stopped firing; null while it fires.</summary>
         public (double Now, DateTimeOffset Wall)? EndedAt { get; set; }
 
-        /// <summary>Whether the alert is resent early because another alert of its cluster is due.</summary>
+        /// <summary>Whether the alert is due early, as when another one of its cluster is due.</summary>
         public bool IsResentEarly { get; set; }
 
         /// <summary>When the alert expires in Alertmanager unless it is resent, in monotonic seconds.</summary>

@@ -11,25 +11,26 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
     private readonly CancellationTokenSource _stop = new();
-    private Task _sending = Task.CompletedTask;
     private double? _lastSentSeconds;
     private string _lastLogged = "";
+
+    public Task Idle { get; private set; } = Task.CompletedTask;
 
     /// <param name="now">The monotonic time in seconds.</param>
     public void SendIfDue(Uri url, HttpProxy? proxy, double now)
     {
-        if (now - _lastSentSeconds < IntervalSeconds || !_sending.IsCompleted)
+        if (now - _lastSentSeconds < IntervalSeconds || !Idle.IsCompleted)
         {
             return;
         }
         _lastSentSeconds = now;
-        _sending = SendAsync(url, proxy);
+        Idle = SendAsync(url, proxy);
     }
 
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _sending;
+        await Idle;
         _stop.Dispose();
     }
 

@@ -55,7 +55,10 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
                         saved.Alert.StartsAt ?? saved.Alert.ActiveAt,
                         saved.Alert.SentUntil ?? SavedAt + MaxFiringAge,
                         Resolved: false
-                    ))
+                    )
+                    {
+                        IsUnconfirmed = true,
+                    })
             )
             .DistinctBy(alert => alert.Key);
 

@@ -5,16 +5,8 @@ internal enum Sending
 {
     Always,
 
-    /// <summary>Another sidecar may have resolved the alert. It is resent only if it has been delivered without a
-    /// gap.</summary>
+    /// <summary>The alert is renewed if it is open in Alertmanager, but wakes nobody otherwise.</summary>
     WhileOpen,
-
-    /// <summary>Neither sent nor resolved: the alert is left as it is in Alertmanager.</summary>
-    Withheld,
-
-    /// <summary>Prometheus is about to take over. Until then, an already delivered alert is resent so it does not
-    /// expire.</summary>
-    UntilTakenOver,
 
     /// <summary>Prometheus sends the alert.</summary>
     Never,

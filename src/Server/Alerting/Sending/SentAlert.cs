@@ -8,12 +8,23 @@ internal sealed record SentAlert(
     Dictionary<string, string> Labels,
     Dictionary<string, string> Texts,
     DateTimeOffset StartsAt,
-    DateTimeOffset Until
+    DateTimeOffset Until,
+    bool Unconfirmed = false
 )
 {
     public static SentAlert Create(string alertmanager, AlertMessage alert) =>
-        new(alertmanager, alert.Labels.ToDictionary(), alert.Annotations.ToDictionary(), alert.StartsAt, alert.EndsAt);
+        new(
+            alertmanager,
+            alert.Labels.ToDictionary(),
+            alert.Annotations.ToDictionary(),
+            alert.StartsAt,
+            alert.EndsAt,
+            alert.IsUnconfirmed
+        );
 
     public AlertMessage ToMessage() =>
-        new([.. Labels.OrderBy(label => label.Key, StringComparer.Ordinal)], [.. Texts], StartsAt, Until, false);
+        new([.. Labels.OrderBy(label => label.Key, StringComparer.Ordinal)], [.. Texts], StartsAt, Until, false)
+        {
+            IsUnconfirmed = Unconfirmed,
+        };
 }

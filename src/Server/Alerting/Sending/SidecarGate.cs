@@ -1,96 +1,65 @@
-using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Client;
-using Clustermgr.Configuration;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Sidecars;
-using ClustermgrExporter.Polling;
-using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Decides what a sidecar may tell Alertmanager in one evaluation. Alertmanager takes no vote: any sender
-/// opens or resolves an alert for all, and an alert outlives its sender until it expires.</summary>
+/// <summary>Decides which alerts a sidecar may open and resolve. Alertmanager takes no vote: any sender opens or
+/// resolves an alert for all. The gate never holds back the renewal of an open alert.</summary>
 internal sealed class SidecarGate
 {
-    /// <summary>A fault counts as seen now for two evaluations.</summary>
-    private static readonly TimeSpan SeenWithin = 2 * RuleMonitor.Interval;
+    /// <summary>Without any answer for this long, the sidecar's own network may be down.</summary>
+    private const double BlackoutSeconds = 30;
 
-    /// <summary>A sidecar that was alone needs this long to read everything again.</summary>
-    private static readonly TimeSpan CatchUp = TimeSpan.FromMinutes(1);
+    /// <summary>Enough to poll the members and the other sidecars again, and to evaluate the rules.</summary>
+    private const double LookAgainSeconds = 30;
 
-    private readonly ClusterAnalysis _analysis;
-    private readonly HashSet<string> _sentByPeers;
-    private readonly bool _isAlone;
-    private readonly DateTimeOffset? _lastAlone;
+    /// <summary>Enough for the hold-down of a page that only the blackout has caused.</summary>
+    private const double MaxWaitSeconds = 80;
 
-    /// <param name="before">The gate of the previous evaluation.</param>
-    public SidecarGate(ClusterAnalysis analysis, SidecarGate? before)
+    private ClusterSnapshot? _snapshot;
+    private Phase _phase;
+    private double _phaseBegan;
+    private double _now;
+
+    private enum Phase
     {
-        _analysis = analysis;
-        _sentByPeers = [.. Snapshot.Sidecars.SelectMany(peer => peer.Report?.Sending ?? [])];
-        var knowsNoLeader =
-            Snapshot.Members
-            is [{ Outcome: not (null or Outcome.Auth) } and ({ Up: false } or { Reading.Raft.Leader: 0 })];
-        _isAlone = Snapshot.IsCutOff || knowsNoLeader;
-        _lastAlone = _isAlone ? Snapshot.At : before?._lastAlone;
+        Steady,
+        Blackout,
+        LookingAgain,
     }
 
-    /// <summary>A sidecar that does not answer may still reach Alertmanager.</summary>
-    public bool MissesPeer => Snapshot.Sidecars.Any(peer => !peer.Answers);
+    /// <summary>False if a repeated "resolved" could end what another sidecar has opened since.</summary>
+    public bool RepeatsResolved => _snapshot!.Sidecars.All(peer => peer.Report is not null);
 
-    private ClusterSnapshot Snapshot => _analysis.Snapshot;
-
-    /// <summary>Without peers, nobody can overrule what this sidecar sees through a faulty network.</summary>
-    private bool HasLostAllPeers =>
-        Snapshot.Sidecars.Any(peer => peer.State == SidecarState.Gone) && !Snapshot.Sidecars.Any(peer => peer.Answers);
-
-    /// <summary>A sidecar that is alone does not know what the others send.</summary>
-    public bool MayResolve(string key) => !_isAlone && !_sentByPeers.Contains(key);
-
-    public AlertMessage Restrict(AlertMessage message, ActiveAlert alert, AlertRules rules, DateTimeOffset wall)
+    /// <param name="now">The monotonic time in seconds.</param>
+    /// <param name="answeredAt">The last evaluation that followed a successful request to Alertmanager.</param>
+    public void Advance(ClusterSnapshot snapshot, double now, double answeredAt)
     {
-        if (
-            message.Sending != Sending.Always
-            || alert.Labels["cluster"] != Snapshot.Cluster
-            || rules.Profile.Shipped != RuleProfile.Compact
-        )
+        var isDark = now - answeredAt >= BlackoutSeconds && snapshot.Sidecars.All(peer => peer.Report is null);
+        var next = _phase switch
         {
-            return message;
-        }
-        if (!Enum.TryParse<PageKind>(alert.Rule.ShortName, out var kind))
-        {
-            var isTicket = rules.GetSeverity(alert.Labels["severity"]) == Severity.Ticket;
-            var isCurrent = alert is { IsActiveNow: true, Restored: false } && !_isAlone;
-            return message with { Sending = Choose(isCurrent), NeedsSteadyLink = isTicket };
-        }
-
-        var key = new PageKey(kind, alert.Labels["subject"], alert.Labels["host"], alert.Labels["disk_id"]);
-        var isSeen = _analysis.Paging.Open.Any(page =>
-            page.Key == key && page.HasVote && Snapshot.At - page.LastSeen < SeenWithin
-        );
-        // Nobody else would resolve a page that only this sidecar sends, so it must not outlive this sidecar for long.
-        var hasPeers = Snapshot.Sidecars.Any(peer => peer.State is SidecarState.Voting or SidecarState.Gone);
-        var isUnconfirmed = _isAlone || (hasPeers && !_sentByPeers.Contains(message.Key));
-        return message with
-        {
-            Sending = Choose(isSeen && !(_isAlone && key.IsInferredFromMembers)),
-            NeedsSteadyLink = _isAlone || HasLostAllPeers,
-            EndsAt =
-                isUnconfirmed && message.StartsAt < wall + AlertDispatcher.Expiry
-                    ? wall + AlertDispatcher.Expiry
-                    : message.EndsAt,
+            Phase.Steady when isDark => Phase.Blackout,
+            Phase.Steady when _snapshot is { IsCutOff: true } && !snapshot.IsCutOff => Phase.LookingAgain,
+            Phase.Blackout when !isDark => Phase.LookingAgain,
+            // No new wait begins before the pages of this one are delivered, however often the link fails.
+            Phase.LookingAgain when answeredAt > _phaseBegan + MaxWaitSeconds => Phase.Steady,
+            _ => _phase,
         };
+        _phaseBegan = next == _phase ? _phaseBegan : now;
+        (_snapshot, _phase, _now) = (snapshot, next, now);
     }
 
-    /// <summary>Only current evidence opens an alert.</summary>
-    private Sending Choose(bool isCurrent)
-    {
-        if (_isAlone)
-        {
-            return isCurrent ? Sending.Always : Sending.Withheld;
-        }
-        var isCatchingUp = Snapshot.At - _lastAlone < CatchUp;
-        return isCurrent && !isCatchingUp ? Sending.Always : Sending.WhileOpen;
-    }
+    public bool MayOpen(Page page) =>
+        page is { IsProven: true, IsOverruled: false }
+        && HasWaited(page.State == PageState.Firing ? LookAgainSeconds : MaxWaitSeconds);
+
+    /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
+    public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
+
+    /// <summary>The last sidecar that sends an alert resolves it. If that one has died, the alert expires.</summary>
+    public bool MayResolve(string key) =>
+        !_snapshot!.Sidecars.Any(peer => peer.LastReport?.Sending.Contains(key) is true);
+
+    private bool HasWaited(double seconds) =>
+        _phase == Phase.Steady || (_phase == Phase.LookingAgain && _now - _phaseBegan >= seconds);
 }

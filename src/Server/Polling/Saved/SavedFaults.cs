@@ -123,7 +123,7 @@ internal sealed record SavedFaults(
             },
             new()
             {
-                Paging = SavedAt < oldest ? PageList.None : new(Pages, Timers),
+                Paging = SavedAt < oldest ? PageList.None : new(Pages, [.. Timers.Select(RestartIfOpen)]),
                 Requests = new([
                     .. from saved in Requests ?? [] where saved.At <= start.Snapshot.At select saved.ToSample(),
                 ]),
@@ -137,6 +137,10 @@ internal sealed record SavedFaults(
                     ),
             }
         );
+
+        // A restored page gets its vote back when this process has seen its fault last.
+        PageTimer RestartIfOpen(PageTimer timer) =>
+            Pages.Any(page => page.Key == timer.Key) ? timer with { Age = default } : timer;
     }
 }
 

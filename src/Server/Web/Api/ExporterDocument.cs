@@ -63,7 +63,9 @@ internal sealed record ExporterDocument(
             alerting.Sending,
             [.. snapshot.Sidecars.Select(peer => new PeerSummary(peer.Member, peer.IsDown, peer.Problem))],
             member.Up ? $"{member.NodeId}" : null,
-            alerting.DeliveryFailure
+            alerting.DeliveryFailure,
+            JsonText.FormatTime(snapshot.WallClockAt),
+            [.. new SidecarPages(snapshot).Access]
         );
     }
 }

@@ -1,3 +1,6 @@
+using Clustermgr.Sources.Sidecars;
+using ClustermgrExporter.Web.Api;
+
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>One simulation of an incident: the cluster, its exporters and a manual clock.</summary>
@@ -41,7 +44,7 @@ internal sealed class IncidentRun : IDisposable
                                         watching == ExporterPlacement.Sidecars ? (ulong)i + 1 : null
                                     )
                                     {
-                                        FindSidecar = FindSidecar,
+                                        FindReport = FindReport,
                                     },
                                     _edits
                                 ),
@@ -175,10 +178,10 @@ internal sealed class IncidentRun : IDisposable
         At(to, () => _edits.Remove(edit));
     }
 
-    private (ClusterRegistry, AlertingTelemetry)? FindSidecar(int node) =>
+    private SidecarReport? FindReport(int node) =>
         Watchers.Find(watcher => watcher.Registry.Sidecar?.Cluster.OwnMember?.Name == $"10.0.0.{node}:9998")
             is { } found
-            ? (found.Registry, found.Alerting)
+            ? ExporterDocument.CreateReport(found.Registry, found.Alerting)
             : null;
 
     private void RunTo(TimeSpan time)

@@ -1,0 +1,90 @@
+using Clustermgr.Sources.Sidecars;
+using static Clustermgr.Tests.Analysis.Cluster;
+
+namespace ClustermgrExporter.Tests.Alerting;
+
+/// <summary>Each letter of a row is one evaluation, ten seconds after the previous one.</summary>
+public sealed class SidecarGateTests
+{
+    private static readonly SidecarReport Report = new("prod", 9998, [], ["sent"], [], "1", PolledAt: "now");
+
+    /// <param name="network">"." all is well; "a" Alertmanager fails; "x" Alertmanager and the peers fail; "p" the
+    /// peers fail; "c" the sidecar is cut off, and reaches Alertmanager.</param>
+    /// <param name="opens">"+" where the page may open.</param>
+    [Theory]
+    [InlineData(PageState.Firing, "....", "++++")]
+    [InlineData(PageState.Held, "....", "++++")]
+    [InlineData(PageState.Held, ".aaaaaaaa...", "++++++++++++")]
+    [InlineData(PageState.Firing, "ppxppxpxxpxx", "++++++++++++")]
+    [InlineData(PageState.Firing, ".xxxxx.....", "++++-----++")]
+    [InlineData(PageState.Recovering, ".xxxxx..........", "++++----------++")]
+    [InlineData(PageState.Firing, "cccc.....", "++++---++")]
+    // However often the link fails, the wait does not begin again before a request has carried the page.
+    [InlineData(PageState.Firing, "pxxxxpxxxxxxxxxxpxxxxx", "++++-----+++++++++++--")]
+    public void APageWaitsOnlyAfterABlackoutAndOnlyOnce(PageState state, string network, string opens) =>
+        Assert.Equal(opens, Play(network, gate => gate.MayOpen(CreatePage(state))));
+
+    [Theory]
+    [InlineData("....", "++++")]
+    [InlineData(".cc..........", "+----------++")]
+    public void ATicketWaitsWhileTheSidecarIsCutOffAndLooksAgain(string network, string opens) =>
+        Assert.Equal(opens, Play(network, gate => gate.MayOpenWithoutVote));
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    public void APageThatIsUnprovenOrOverruledOpensNothing(bool isProven, bool isOverruled)
+    {
+        var page = CreatePage(PageState.Firing) with { IsProven = isProven, IsOverruled = isOverruled };
+
+        Assert.Equal("--", Play("..", gate => gate.MayOpen(page)));
+    }
+
+    [Fact]
+    public void AnAlertThatAnotherSidecarMayStillSendIsNotResolved()
+    {
+        Assert.Equal("---", Play(".pc", gate => gate.MayResolve("sent")));
+        Assert.Equal("+++", Play(".pc", gate => gate.MayResolve("another")));
+        Assert.Equal("+--", Play(".pc", gate => gate.RepeatsResolved));
+    }
+
+    private static Page CreatePage(PageState state) =>
+        new(new(PageKind.DiskHung), Start, default, "", "", []) { State = state, IsProven = true };
+
+    private static string Play(string network, Func<SidecarGate, bool> decide)
+    {
+        var (gate, answeredAt, result) = (new SidecarGate(), 0, "");
+        foreach (var (step, letter) in network.Index())
+        {
+            var healthy = Healthy();
+            var peer = new SidecarRecord(
+                "a",
+                1,
+                letter is '.' or 'a' ? SidecarState.Voting : SidecarState.Gone,
+                Report
+            );
+            gate.Advance(
+                healthy with
+                {
+                    Settings = healthy.Settings with { Beside = "c" },
+                    Sidecars = [peer],
+                    Members =
+                    [
+                        .. healthy.Members.Select(member =>
+                            member with
+                            {
+                                Unresponsiveness =
+                                    letter == 'c' && member.Name != "c" ? Unresponsiveness.Unreachable : null,
+                            }
+                        ),
+                    ],
+                },
+                step * 10,
+                answeredAt
+            );
+            result += decide(gate) ? '+' : '-';
+            answeredAt = letter is 'a' or 'x' ? answeredAt : (step + 1) * 10;
+        }
+        return result;
+    }
+}
