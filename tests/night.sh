@@ -23,5 +23,5 @@ check "native program" build_native || finish
 export CLUSTERMGR_TEST_NIGHT=${1:-}
 [ $# -gt 0 ] || start Stryker calculate mutation_tests
 check "incidents" run_tests Exporter.EndToEnd -trait Run=night -diagnostics
-[ $# -gt 0 ] || check "mutation of the decisions about members, hosts, disks and writes, with Stryker" await Stryker
+[ $# -gt 0 ] || check "mutation of the decisions about members, hosts, disks, writes and pages, with Stryker" await Stryker
 finish
