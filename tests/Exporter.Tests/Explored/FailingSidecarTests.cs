@@ -51,6 +51,13 @@ public sealed class FailingSidecarTests
         "30 sidecar 1 stop; 30 sidecar 2 stop; 30 sidecar 3 no-alertmanager; 40 io 5 hung; 169 sidecar 3 heal",
         "DiskHung"
     )]
+    // Without a vote, a sidecar that returns must not reopen what the others have resolved.
+    [InlineData(
+        7,
+        "login; 40 io 5 hung; 170 sidecar 3 stop; 180 io 5 none; 260 sidecar 3 start",
+        "DiskHung.",
+        Traits = ["Run", "release"]
+    )]
     [InlineData(5, "40 io 5 hung; 175 sidecar 3 no-alerting", "DiskHung")]
     [InlineData(
         13,

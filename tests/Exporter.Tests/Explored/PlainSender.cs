@@ -2,16 +2,19 @@ namespace ClustermgrExporter.Tests.Explored;
 
 /// <summary>The yardstick for a sidecar. It analyzes that sidecar's responses as a central exporter would, and reports
 /// every page, without any vote, filter or safeguard.</summary>
-internal sealed class PlainSender
+/// <param name="stored">The pages of the previous process, as with --storage.path.</param>
+internal sealed class PlainSender(PageList? stored)
 {
-    private readonly ClusterTracker _tracker = new(ClusterMemory.None);
+    private readonly ClusterMemory _restored = new() { Paging = new(stored?.Open ?? [], stored?.Timers ?? []) };
+    private ClusterTracker? _tracker;
     private ClusterAnalysis? _analysis;
 
-    public IEnumerable<Page> Open => _analysis?.Paging.Open ?? [];
+    public PageList Pages => _analysis?.Paging ?? _restored.Paging;
 
     public void Observe(ClusterSnapshot snapshot)
     {
         snapshot = snapshot with { Settings = snapshot.Settings with { Beside = null }, Sidecars = [] };
-        _analysis = _analysis is null ? new(snapshot) : _tracker.Advance(_analysis, snapshot);
+        _tracker ??= new(_restored);
+        _analysis = _analysis is null ? new(snapshot, _restored) : _tracker.Advance(_analysis, snapshot);
     }
 }

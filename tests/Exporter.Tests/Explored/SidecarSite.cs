@@ -18,6 +18,7 @@ internal sealed class SidecarSite : IDisposable
     private readonly Dictionary<int, (ExploredExporter Sidecar, PlainSender Plain)> _running = [];
     private readonly Dictionary<int, string> _networkFaults = [];
     private readonly Dictionary<int, SidecarReport?> _oldReports = [];
+    private readonly Dictionary<int, PageList> _storedPages = [];
     private readonly Dictionary<int, TimeSpan> _clockErrors = [];
     private readonly Dictionary<int, int> _requests = [];
     private readonly HashSet<string> _traits = [];
@@ -209,6 +210,7 @@ internal sealed class SidecarSite : IDisposable
     {
         if (_running.Remove(node, out var host))
         {
+            _storedPages[node] = host.Plain.Pages;
             host.Sidecar.Dispose();
         }
     }
@@ -229,7 +231,7 @@ internal sealed class SidecarSite : IDisposable
             _alertmanager,
             network: (Connect, () => _alertmanager.Connect(() => FindFailure(node, CountRequest())))
         );
-        _running.Add(node, (sidecar, new()));
+        _running.Add(node, (sidecar, new(_storedPages.GetValueOrDefault(node))));
 
         int CountRequest() => _requests[node] = _requests.GetValueOrDefault(node) + 1;
 
@@ -283,7 +285,7 @@ internal sealed class SidecarSite : IDisposable
         if (_now % 10 == 9 && (plain is null || FindFailure(node, _now / 10) is null))
         {
             PlainPages.TryAdd(node, []);
-            var open = (plain?.Open ?? []).DistinctBy(page => (page.Key.Kind, page.Key.Subject));
+            var open = (plain?.Pages.Open ?? []).DistinctBy(page => (page.Key.Kind, page.Key.Subject));
             Notified.Update(PlainPages[node], open.ToDictionary(GetLabels, page => page.Title), _now);
         }
 

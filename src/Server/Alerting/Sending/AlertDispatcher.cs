@@ -36,7 +36,7 @@ internal sealed class AlertDispatcher
         bool withWatchdog,
         DateTimeOffset wall,
         AlertingConfig config,
-        Func<ActiveAlert, bool>? mayOpen = null
+        Func<ActiveAlert, AlertMessage, AlertMessage>? restrict = null
     )
     {
         foreach (var alert in cluster.Active.Where(alert => withWatchdog || !DirectRules.IsWatchdog(alert.Rule)))
@@ -48,13 +48,12 @@ internal sealed class AlertDispatcher
                 continue;
             }
             alert.WasSent |= sends;
-            yield return message with
-            {
-                Sending =
-                    sends && mayOpen?.Invoke(alert) is not false ? Sending.Always
-                    : IsTakenOver(alert, at.MonotonicSeconds) && !sends ? Sending.Never
-                    : Sending.WhileOpen,
-            };
+            yield return sends
+                ? restrict?.Invoke(alert, message) ?? message
+                : message with
+                {
+                    Sending = IsTakenOver(alert, at.MonotonicSeconds) ? Sending.Never : Sending.WhileOpen,
+                };
         }
     }
 

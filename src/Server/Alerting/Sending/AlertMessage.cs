@@ -22,6 +22,9 @@ internal sealed record AlertMessage(
 
     public Sending Sending { get; init; }
 
+    /// <summary>Whether the alert is renewed only just before it expires.</summary>
+    public bool IsRenewedLate { get; init; }
+
     /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
     public bool IsUnconfirmed { get; init; }
 

@@ -109,7 +109,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
                     isWorking,
                     wall,
                     config,
-                    alert => own is null || MayOpen(alert, cluster.Rules, own)
+                    (alert, message) => own is null ? message : Restrict(alert, message, cluster.Rules, own)
                 )
             )
             // Relabeling can give two alerts the same labels, and Alertmanager treats those as one alert.
@@ -131,18 +131,23 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         return sends;
     }
 
-    private bool MayOpen(ActiveAlert alert, AlertRules rules, ClusterAnalysis own)
+    private AlertMessage Restrict(ActiveAlert alert, AlertMessage message, AlertRules rules, ClusterAnalysis own)
     {
         if (alert.Labels["cluster"] != own.Snapshot.Cluster || rules.Profile.Shipped != RuleProfile.Compact)
         {
-            return true;
+            return message;
         }
-        if (!Enum.TryParse<PageKind>(alert.Rule.ShortName, out var kind))
-        {
-            return alert is { IsActiveNow: true, Restored: false } && _gate!.MayOpenWithoutVote;
-        }
+        var isPage = Enum.TryParse<PageKind>(alert.Rule.ShortName, out var kind);
         var key = new PageKey(kind, alert.Labels["subject"], alert.Labels["host"], alert.Labels["disk_id"]);
-        return own.Paging.Open.Any(page => page.Key == key && _gate!.MayOpen(page));
+        var page = own.Paging.Open.FirstOrDefault(open => isPage && open.Key == key);
+        var mayOpen = isPage
+            ? page is not null && _gate!.MayOpen(page)
+            : alert is { IsActiveNow: true, Restored: false } && _gate!.MayOpenWithoutVote;
+        return message with
+        {
+            Sending = mayOpen ? Sending.Always : Sending.WhileOpen,
+            IsRenewedLate = page is not null && _gate!.MayBeResolved(page),
+        };
     }
 
     private void ReportToPeers(IEnumerable<AlertMessage> alerts)

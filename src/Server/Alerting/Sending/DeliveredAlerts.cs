@@ -121,6 +121,10 @@ internal sealed class DeliveredAlerts
             return alert.Sending == Sending.Always;
         }
         var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
+        if (isOpen && alert.IsRenewedLate)
+        {
+            return delivered.Until - _firing.Now <= 2 * RuleMonitor.Interval.TotalSeconds;
+        }
         return IsResendDue(delivered) && (isOpen || alert.Sending == Sending.Always);
     }
 

@@ -1,10 +1,11 @@
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Sidecars;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Decides which alerts a sidecar may open and resolve. Alertmanager takes no vote: any sender opens or
-/// resolves an alert for all. The gate never holds back the renewal of an open alert.</summary>
+/// resolves an alert for all. The gate never lets an open alert expire.</summary>
 internal sealed class SidecarGate
 {
     /// <summary>Without any answer for this long, the sidecar's own network may be down.</summary>
@@ -56,9 +57,20 @@ internal sealed class SidecarGate
     /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
     public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
 
-    /// <summary>The last sidecar that sends an alert resolves it. If that one has died, the alert expires.</summary>
+    /// <summary>The last sidecar that sends an alert resolves it. If that one has died, the alert expires. A sidecar
+    /// that has given no report may be cut off, and send any alert, while its member does not answer.</summary>
     public bool MayResolve(string key) =>
-        !_snapshot!.Sidecars.Any(peer => peer.LastReport?.Sending.Contains(key) is true);
+        _snapshot!.Sidecars.All(peer =>
+            peer.LastReport is { } report
+                ? !report.Sending.Contains(key)
+                : peer.State == SidecarState.NeverSeen
+                    || _snapshot.Members.Any(member => member.Name == peer.Member && member.Up)
+        );
+
+    /// <summary>A sidecar without a vote may have resolved a page whose fault is gone. A renewal would reopen it.
+    /// </summary>
+    public bool MayBeResolved(Page page) =>
+        page.State == PageState.Recovering && _snapshot!.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
 
     private bool HasWaited(double seconds) =>
         _phase == Phase.Steady || (_phase == Phase.LookingAgain && _now - _phaseBegan >= seconds);
