@@ -246,7 +246,11 @@ internal static class UiMessages
 
     public static Message RecoveredStillFiring(Message alerts) => Of($"recovered, {alerts} still firing");
 
-    public static Message NotHealthy => Of($"not healthy");
+    public static Message FaultSuspected => Of($"no incident yet, but a fault is suspected");
+
+    public static Message TestPageIsOpen => Of($"no incident, but a test page is open");
+
+    public static Message AlertsFiring(Message alerts) => Of($"{alerts} firing");
 
     public static Message AlertsPending(Message alerts) => Of($"{alerts} pending");
 
@@ -303,6 +307,14 @@ internal static class UiMessages
     public static Message AsOf(object time) => Of($"As of {time}.");
 
     public static Message FailedRequests => Of($"Failed requests");
+
+    public static Message OfWrites(string share) => Of($"{share} of writes");
+
+    public static Message OfReads(string share) => Of($"{share} of reads");
+
+    public static Message WritesFailedFor(string time) => Of($"Writes failed for {time}.");
+
+    public static Message WritesFailSince(object time) => Of($"Writes have failed since {time}.");
 
     public static Message NoRequests => Of($"no requests");
 
@@ -424,7 +436,7 @@ internal static class UiMessages
 
     public static Message AllHealthy(Message clusters) => Of($"{clusters}, all healthy");
 
-    public static Message SomeNotHealthy(string count, Message clusters) => Of($"{count} of {clusters} not healthy");
+    public static Message SomeNotHealthy(string count, Message clusters) => Of($"{count} of {clusters} need a look");
 
     public static Message Range(string first, string last, Message all) => Of($"{first} to {last} of {all}");
 

@@ -25,7 +25,7 @@ public static class ServiceActions
 
     /// <summary>Sends the requests of clients that are due, and returns how many were sent and have failed so
     /// far.</summary>
-    public static (long All, long Failed) SendClientRequests(this SimulatedCluster cluster) =>
+    public static SentRequests SendClientRequests(this SimulatedCluster cluster) =>
         cluster.Update(() =>
         {
             var access = cluster.State.Access;

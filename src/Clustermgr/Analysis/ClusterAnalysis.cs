@@ -37,7 +37,7 @@ public sealed class ClusterAnalysis
         _diagnosis = new(() => new(Volumes, Clients, Whole == this ? null : Whole.Diagnosis));
         _found = new(() => IncidentFinder.Find(Diagnosis));
         _incidents = new(() => LeadingIncident.AddSecondFault(LeadingIncident.Hold(Diagnosis, FoundIncidents)));
-        _paging = new(() => new Pager(Diagnosis, FoundIncidents, Memory.Paging).Decide());
+        _paging = new(() => new Pager(Diagnosis, _found.Value, Memory.Paging).Decide());
     }
 
     /// <summary>Continues from stages that have run already.</summary>
@@ -67,7 +67,7 @@ public sealed class ClusterAnalysis
     public ConditionAnalysis Diagnosis => _diagnosis.Value;
 
     /// <summary>The incidents found in this round of polls, worst first, as the history records them.</summary>
-    public ImmutableArray<Incident> FoundIncidents => _found.Value;
+    public ImmutableArray<Incident> FoundIncidents => RequestIncidents.Adjust(Diagnosis, _found.Value);
 
     /// <summary>The incidents as displayed, with the first title stabilized by <see cref="LeadingIncident"/>.</summary>
     public ImmutableArray<Incident> Incidents => _incidents.Value;

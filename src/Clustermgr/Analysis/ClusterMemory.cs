@@ -58,8 +58,6 @@ public sealed record ClusterMemory
     public Traffic TotalRequests { get; init; }
     public bool IsAnyVolumeUnreadable { get; init; }
 
-    public (int? Writes, int? Reads) FailedPercent { get; init; }
-
     public PastIncident? Leading { get; init; }
 
     /// <summary>The conditions that were true in the last round, or have been unknown since they were true.</summary>

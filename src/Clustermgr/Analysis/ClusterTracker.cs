@@ -37,7 +37,6 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             ExpiredDisks = last.Storage.FindUnexplainedExpiry(),
             HungDisks = last.Storage.FindHungDisks(last.Paging.IsPagedAsHung),
             Leading = LeadingIncident.Remember(last.Diagnosis, last.Incidents),
-            FailedPercent = (last.Clients.Writes?.FailedPercent, last.Clients.Reads?.FailedPercent),
             Requests = last.Clients.Requests.Window,
             Verdicts = last.Clients.Requests.Verdicts,
             TotalRequests = last.Clients.Requests.Total,

@@ -162,6 +162,8 @@ public static class Messages
 
     public static Message AccessNotResponding(string access) => Of($"access {access} is not responding");
 
+    public static Message NoVolumeAllocatable => Of($"no volume can be allocated");
+
     public static Message NoCauseFound => Of($"no cause was found");
 
     public static Message IdcHung(string idcs) => Of($"all blobnodes in {idcs} are hung");
@@ -428,6 +430,9 @@ public static class Messages
         Of($"Restore connectivity from access service {names} to the blobnodes, or take it out of the load balancer.");
 
     public static Message WritesFail(int percent) => Of($"{percent}% of writes fail");
+
+    public static Message WritesAndReadsFail(int writes, int reads) =>
+        Of($"{writes}% of writes, {reads}% of reads fail");
 
     public static Message ReadsFail(int percent) => Of($"{percent}% of reads fail");
 

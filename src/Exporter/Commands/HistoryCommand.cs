@@ -110,7 +110,7 @@ internal static class HistoryCommand
             ? $"no incident was recorded in the last {span}\n"
             : new PlainLines()
                 .AddTable([
-                    ["ID", "START (UTC)", "DURATION", "CLUSTER", "IMPACT", "CAUSE"],
+                    ["ID", "START (UTC)", "DURATION", "CLUSTER", "IMPACT", "WRITES FAILED", "CAUSE"],
                     .. list.Incidents.Select<IncidentRecord, ImmutableArray<string>>(incident =>
                         [
                             incident.Id,
@@ -118,7 +118,8 @@ internal static class HistoryCommand
                             IncidentMarkdown.DescribeDuration(incident),
                             incident.Cluster,
                             IncidentMarkdown.DescribeImpact(incident.Impact),
-                            $"{incident.GetFault()}{(incident.Ongoing ? " (open)" : "")}",
+                            incident.GetWritesFailedFor() is { } time ? DurationText.FormatRough(time) : "-",
+                            $"{incident.GetFault()}{incident.DescribeSubjects()}{(incident.Ongoing ? " (open)" : "")}",
                         ]
                     ),
                 ])

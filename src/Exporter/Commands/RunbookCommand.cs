@@ -8,6 +8,13 @@ namespace ClustermgrExporter.Commands;
 
 internal static partial class RunbookCommand
 {
+    private const string HowToFindATicket = """
+        All tickets have the alert name ClustermgrTicket. The label ticket of the alert says which one it is.
+        For example, if the alert has ticket=MemberDown, run: clustermgr-exporter runbook MemberDown
+        clustermgr-exporter status also lists the tickets by their names.
+
+        """;
+
     public static Command Create()
     {
         var entries = new Lazy<Dictionary<string, string>>(() => RunbookText.GetEntries(RunbookText.Read(false)));
@@ -42,7 +49,8 @@ internal static partial class RunbookCommand
                 var title = requested.StartsWith(DirectRules.Prefix, StringComparison.OrdinalIgnoreCase)
                     ? requested
                     : DirectRules.Prefix + requested;
-                if (requested.Length > 0 && !entries.Value.ContainsKey(title))
+                var isTicket = title.Equals(CompactRules.TicketAlert, StringComparison.OrdinalIgnoreCase);
+                if (requested.Length > 0 && !isTicket && !entries.Value.ContainsKey(title))
                 {
                     var hint = WordSuggestion.Hint(GetName(title), [.. entries.Value.Keys.Select(GetName)]);
                     values.Errors.Add($"there is no alert {Quoted.From(requested)}{hint}");
@@ -53,6 +61,11 @@ internal static partial class RunbookCommand
                     if (requested.Length == 0)
                     {
                         session.Out.Write(string.Concat(entries.Value.Keys.Select(key => $"{GetName(key)}\n")));
+                        return ExitCodes.Done;
+                    }
+                    if (isTicket)
+                    {
+                        session.Out.Write(HowToFindATicket);
                         return ExitCodes.Done;
                     }
                     var entry = AddOperations(RunbookText.GetEntries(RunbookText.Read(isChinese))[title]);

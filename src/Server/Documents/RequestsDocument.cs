@@ -3,7 +3,7 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Documents;
 
-/// <summary>The recent requests of real clients, for the API, the status page and status.</summary>
+/// <summary>The newest requests of real clients, for the API, the status page and status.</summary>
 internal sealed class RequestsDocument(ClientRequests requests)
 {
     public double? WritesPerSecond => requests.GetRate(traffic => traffic.Writes).PerSecond;
@@ -12,13 +12,14 @@ internal sealed class RequestsDocument(ClientRequests requests)
     public double? FailedReadShare => requests.GetRate(traffic => traffic.Reads).FailedShare;
     public string Unmeasured => $"{requests.DescribeGap()}";
 
-    /// <summary>The share of all requests that fail, such as "2.5%"; null without requests.</summary>
-    public string? FormatFailures() =>
-        requests.GetRate(traffic => traffic.Writes.Add(traffic.Reads)).FailedShare switch
+    /// <summary>The shares that fail, such as "100% of writes, 0% of reads"; null without requests.</summary>
+    public Message? FormatFailures() =>
+        (FormatShare(FailedWriteShare), FormatShare(FailedReadShare)) switch
         {
-            null => null,
-            > 0 and < 0.001 => "<0.1%",
-            var share => $"{Format(100 * share)}%",
+            ({ } writes, { } reads) => Messages.List(UiMessages.OfWrites(writes), UiMessages.OfReads(reads)),
+            ({ } writes, null) => UiMessages.OfWrites(writes),
+            (null, { } reads) => UiMessages.OfReads(reads),
+            _ => null,
         };
 
     /// <summary>The rates, and what they leave out.</summary>
@@ -31,6 +32,14 @@ internal sealed class RequestsDocument(ClientRequests requests)
             : requests.Measured.IsEmpty ? gap
             : Messages.List(rates, gap);
     }
+
+    private static string? FormatShare(double? share) =>
+        share switch
+        {
+            null => null,
+            > 0 and < 0.001 => "<0.1%",
+            _ => $"{Format(100 * share)}%",
+        };
 
     private static string Format(double? number) =>
         string.Create(CultureInfo.InvariantCulture, $"{(number < 0.1 ? number : Math.Round(number ?? 0, 1)):0.##}");

@@ -44,6 +44,8 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 
     public bool IsPage => Severity == Severity.Page;
 
+    public bool IsTestPage => Name == nameof(Clustermgr.Sources.TestPage);
+
     public bool IsFiring => FiresAt is null;
 
     /// <summary>The condition that raised this alert. If only a PromQL rule decides the condition, or it has cleared,

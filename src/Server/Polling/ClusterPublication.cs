@@ -109,6 +109,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
         if (_unobservedSince is not null && Snapshot.PolledOnce)
         {
             _unobservedSince = null;
+            History.MarkGaps(Analysis);
             var found = History.Incidents.Observe(Analysis);
             Record(found);
             _hasChanged |= !found.IsEmpty;
@@ -119,7 +120,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
     {
         foreach (var change in found)
         {
-            History.Add(change, Snapshot.At);
+            History.Add(change, Snapshot.At - change.Age);
             changes.LogChange(change);
         }
     }

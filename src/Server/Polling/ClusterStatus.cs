@@ -51,7 +51,13 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     /// <summary>Whether somebody is being woken for a fault that is not over, or clients are at risk.</summary>
     public bool IsCritical =>
         !IsOver
-        && (Incidents is [{ IsUrgent: true }, ..] || (Counts.FiringPages > 0 && Incidents is not [{ IsOver: true }]));
+        && (
+            Incidents is [{ IsUrgent: true }, ..]
+            || (
+                Alerts.Any(alert => alert is { IsPage: true, IsFiring: true, IsTestPage: false })
+                && Incidents is not [{ IsOver: true }]
+            )
+        );
 
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
     public bool IsOver =>

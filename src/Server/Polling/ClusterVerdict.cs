@@ -28,8 +28,8 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         if (alerts.IsEmpty && !isUrgent && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
             // A pending alert is a finding, also for the exit code of status, however long it still waits.
-            return status.Alerts is { IsEmpty: false, Length: var distant }
-                ? new(VerdictKind.Findings, UiMessages.NothingWrongNow(Pending(distant)))
+            return !status.Alerts.IsEmpty
+                ? new(VerdictKind.Findings, DescribeAlerts(status))
                 : new(
                     VerdictKind.Healthy,
                     sidecar
@@ -41,25 +41,40 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Findings, worst);
         }
+        return new(VerdictKind.Findings, DescribeAlerts(status));
+    }
+
+    /// <summary>The dashboards have the same words for a cluster without an incident.</summary>
+    private static Message DescribeAlerts(ClusterStatus status)
+    {
+        if (status.Alerts is [_, ..] && status.Alerts.All(alert => alert.IsTestPage))
+        {
+            return UiMessages.TestPageIsOpen;
+        }
         var (pages, pendingPages, tickets, pendingTickets) = status.Counts;
-        var now =
+        var (firing, pending) = (Count(pages, tickets), Count(pendingPages, pendingTickets));
+        if (status.IsOver)
+        {
+            return UiMessages.RecoveredStillFiring(firing!);
+        }
+        Message?[] parts =
+        [
+            firing is null ? null : UiMessages.AlertsFiring(firing),
+            pending is null ? null : UiMessages.AlertsPending(pending),
+        ];
+        return firing is null && pending is null
+            ? UiMessages.FaultSuspected
+            : UiMessages.NothingWrongNow(parts.OfType<Message>().Aggregate(Messages.List));
+
+        static Message? Count(int pages, int tickets) =>
             pages > 0 && tickets > 0 ? UiMessages.And(Counted(pages, "page"), Counted(tickets, "ticket"))
             : pages > 0 ? Counted(pages, "page")
             : tickets > 0 ? Counted(tickets, "ticket")
             : null;
-        if (status.IsOver)
-        {
-            return new(VerdictKind.Findings, UiMessages.RecoveredStillFiring(now!));
-        }
-        var pending = pendingPages + pendingTickets;
-        Message?[] parts = [now, pending == 0 ? null : Pending(pending)];
-        return new(VerdictKind.Findings, parts.OfType<Message>().Aggregate(UiMessages.NotHealthy, Messages.List));
     }
 
     private static Message Counted(int number, string noun) =>
         Message.ForCount(number, noun, Pluralizer.Count(number, noun));
-
-    private static Message Pending(int alerts) => UiMessages.AlertsPending(Counted(alerts, "alert"));
 
     /// <summary>Returns why the cluster's status cannot be determined, or null if it can.</summary>
     private static Message? FindUnknownReason(ClusterStatus status, bool sidecar, bool isNothingFound)

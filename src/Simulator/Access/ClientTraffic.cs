@@ -13,8 +13,7 @@ internal sealed class ClientTraffic(SimulationState state)
     /// <summary>The share of writes that fail even in a healthy cluster.</summary>
     public double BackgroundShare { get; set; }
 
-    /// <summary>All requests so far, counted by a process or not, and those that failed by a fault.</summary>
-    public (long All, long Failed) Total { get; private set; }
+    public SentRequests Total { get; private set; }
 
     public void Restart(string host)
     {
@@ -31,7 +30,11 @@ internal sealed class ClientTraffic(SimulationState state)
         var clients = _clients.GetValueOrDefault(host) ?? (_clients[host] = new() { At = state.Now });
         var share = Math.Max(failedWrites, BackgroundShare);
         var (requests, writes, reads) = clients.Advance(state.Now, PerSecond, share, failedReads);
-        Total = (Total.All + (2 * requests), Total.Failed + (failedWrites > 0 ? writes : 0) + reads);
+        Total = new(
+            Total.Writes + requests,
+            Total.FailedWrites + (failedWrites > 0 ? writes : 0),
+            Total.FailedReads + reads
+        );
         if (!isServed)
         {
             return;

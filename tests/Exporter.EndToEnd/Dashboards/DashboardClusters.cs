@@ -79,9 +79,13 @@ public sealed class DashboardClusters : IAsyncLifetime
     private readonly Dictionary<string, LocalCluster> _clusters = [];
     private readonly List<ExporterProcess> _exporters = [];
     private readonly TempFolder _folder = new();
-    private PrometheusProcess? _prometheus;
+    private PrometheusProcess? _prometheus,
+        _store;
 
     internal PrometheusProcess Prometheus => _prometheus!;
+
+    /// <summary>Has each series of <see cref="Prometheus"/> twice, as if two replicas wrote to it.</summary>
+    internal PrometheusProcess Store => _store!;
 
     internal DateTimeOffset Started { get; private set; }
 
@@ -150,12 +154,14 @@ public sealed class DashboardClusters : IAsyncLifetime
         var rules = ShippedAlerts.Divide(ShippedAlerts.Rules, Divisor, "for", "keep_firing_for");
         // Remove the rule groups' own interval, so that the global evaluation_interval of 1 s applies.
         var path = _folder.Write("rules.yaml", rules.Replace("    interval: 10s\n", "", StringComparison.Ordinal));
+        _store = await PrometheusProcess.StartAsync(_ => "{}", ct);
         Started = TimeProvider.System.GetUtcNow();
         _prometheus = await PrometheusProcess.StartAsync(
             _ =>
                 $"global: {{ scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s }}\nrule_files: "
                 + $"['{path}']\nscrape_configs:\n- {{ job_name: any, honor_labels: true, static_configs: [{{ targets: "
-                + $"[{string.Join(", ", _exporters.Select(exporter => $"'{exporter.Metrics.Authority}'"))}] }}] }}\n",
+                + $"[{string.Join(", ", _exporters.Select(exporter => $"'{exporter.Metrics.Authority}'"))}] }}] }}\n"
+                + $"remote_write:\n{WriteAsReplica("a")}{WriteAsReplica("b")}",
             ct
         );
         await Eventually.HoldsAsync(
@@ -171,9 +177,9 @@ public sealed class DashboardClusters : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        if (_prometheus is not null)
+        foreach (var prometheus in new[] { _prometheus, _store }.OfType<PrometheusProcess>())
         {
-            await _prometheus.DisposeAsync();
+            await prometheus.DisposeAsync();
         }
         foreach (var exporter in _exporters)
         {
@@ -208,6 +214,11 @@ public sealed class DashboardClusters : IAsyncLifetime
     internal ImmutableArray<string> Members(string cluster) => _clusters[cluster].Members;
 
     internal IEnumerable<string> Exporters => _exporters.Select(exporter => exporter.Metrics.Authority);
+
+    private string WriteAsReplica(string name) =>
+        $"- {{ name: {name}, url: '{Store.Url}api/v1/write', queue_config: {{ batch_send_deadline: 1s, "
+        + "max_samples_per_send: 10000, capacity: 20000 }, metadata_config: { send: false }, "
+        + $"write_relabel_configs: [{{ target_label: prometheus_replica, replacement: {name} }}] }}\n";
 
     private static SimulatorOptions Shape(string name)
     {

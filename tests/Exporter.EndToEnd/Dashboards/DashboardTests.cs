@@ -83,6 +83,41 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
 
     [Theory]
     [MemberData(nameof(Shipped))]
+    public async Task AStoreOfTwoReplicasShowsTheFiguresOfOne(string name)
+    {
+        ExternalTool.Require("prometheus");
+        var (dashboard, facts) = (Dashboards[name], FactsOf(name).Where(fact => !fact.Absent).ToList());
+        var ofPanels = dashboard.Queries.Select(query =>
+            Chosen(name, facts.First(fact => (fact.Panel, fact.RefId) == (query.Panel, query.RefId)).Cluster)
+                .Of(query.Expression)
+        );
+        var ofAlerts = dashboard
+            .Annotations.Select(annotation => Dashboard.Text(annotation["target"], "expr"))
+            .Where(query => query.Contains("ALERTS", StringComparison.Ordinal))
+            .Select(Chosen(name, DashboardClusters.RepairOff).Of);
+
+        foreach (var query in ofPanels.Concat(ofAlerts))
+        {
+            var (one, pair) = ("", "");
+            await Eventually.HoldsAsync(
+                ExporterProcess.Patience,
+                query,
+                async stop =>
+                {
+                    // The store receives the samples a moment later.
+                    var at = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() - 4;
+                    one = await ShowAtAsync(clusters.Prometheus, query, at, stop);
+                    pair = await ShowAtAsync(clusters.Store, query, at, stop);
+                    return one.Length > 0 && one == pair;
+                },
+                () => $"one replica:\n{one}\ntwo replicas:\n{pair}",
+                Ct
+            );
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Shipped))]
     public async Task EveryDashboardVariableListsTheExpectedValues(string name)
     {
         ExternalTool.Require("prometheus");
@@ -367,6 +402,17 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                         .ToArray()
                 )
             );
+    }
+
+    /// <summary>Rounds the values, because the order of a sum can differ.</summary>
+    private static async Task<string> ShowAtAsync(PrometheusProcess source, string query, long at, CancellationToken ct)
+    {
+        var answer = await source.GetAsync($"/api/v1/query?time={at}&query={Uri.EscapeDataString(query)}", ct);
+        var lines =
+            from series in answer["data"]!["result"]!.AsArray()
+            let value = float.Parse($"{series["value"]![1]}", CultureInfo.InvariantCulture)
+            select $"{series["metric"]!.ToJsonString()} {value}";
+        return string.Join('\n', lines.Order(StringComparer.Ordinal));
     }
 
     private string Times() =>

@@ -106,6 +106,7 @@ internal sealed partial class PrometheusProcess : IAsyncDisposable
                 "--rules.alert.for-grace-period=1m",
                 $"--storage.tsdb.path={Path.Combine(folder.Path, "data")}",
                 $"--web.config.file={Path.Combine(folder.Path, "web.yml")}",
+                "--web.enable-remote-write-receiver",
                 $"--web.listen-address=127.0.0.1:{port}",
             ]
         );

@@ -24,6 +24,13 @@ public sealed class SidecarGateTests
     public void APageWaitsOnlyAfterABlackoutAndOnlyOnce(PageState state, string network, string opens) =>
         Assert.Equal(opens, Play(network, gate => gate.MayOpen(CreatePage(state))));
 
+    [Fact]
+    public void ASecondBlackoutBeginsANewWaitIfNoPageWasWaiting() =>
+        Assert.Equal(
+            "++++-----+---------++",
+            Play(".xxxxx.xxxxxxxxx.....", gate => gate.MayOpen(CreatePage(PageState.Firing)), hasPage: false)
+        );
+
     [Theory]
     [InlineData("....", "++++")]
     [InlineData(".cc..........", "+----------++")]
@@ -51,7 +58,7 @@ public sealed class SidecarGateTests
     private static Page CreatePage(PageState state) =>
         new(new(PageKind.DiskHung), Start, default, "", "", []) { State = state, IsProven = true };
 
-    private static string Play(string network, Func<SidecarGate, bool> decide)
+    private static string Play(string network, Func<SidecarGate, bool> decide, bool hasPage = true)
     {
         var (gate, answeredAt, result) = (new SidecarGate(), 0, "");
         foreach (var (step, letter) in network.Index())
@@ -79,6 +86,7 @@ public sealed class SidecarGateTests
                         ),
                     ],
                 },
+                hasPage ? [CreatePage(PageState.Firing)] : [],
                 step * 10,
                 answeredAt
             );

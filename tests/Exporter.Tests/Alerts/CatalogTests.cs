@@ -21,7 +21,7 @@ public sealed partial class CatalogTests
         if (kind.Role == ConditionRole.Auxiliary)
         {
             Assert.True(
-                rules.Contains($"\"{name}\"") || released.Contains(name),
+                Regex.IsMatch(rules, $@"""{name}\\?""") || released.Contains(name),
                 $"No rule reads {name}: use it in {AlertFiles.Rules}."
             );
             return;

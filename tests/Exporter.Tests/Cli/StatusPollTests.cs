@@ -52,7 +52,7 @@ public sealed class StatusPollTests
             TerminalFormat.Pipe
         );
         Assert.StartsWith(
-            "prod: not healthy, 1 ticket\n  ticket  StaleData  Reads of disks fail.",
+            "prod: no incident, but 1 ticket firing\n  ticket  StaleData  Reads of disks fail.",
             output,
             StringComparison.Ordinal
         );

@@ -255,7 +255,7 @@ public sealed class StatusTextTests
         ticket.SetSwitch("balance", "true");
         var after = Named((well, "b-well"), (ticket, "c-ticket"), (page, "d-page"), (well, "a-well"));
         Assert.Contains(
-            "c-ticket: healthy (before: not healthy, 1 ticket)\n",
+            "c-ticket: healthy (before: no incident, but 1 ticket firing)\n",
             StatusText.Format(after, Narrow, reports, brief: true),
             StringComparison.Ordinal
         );

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Exposition.Families;
 using static ClustermgrExporter.Tests.Dashboards.Dashboard;
 
 namespace ClustermgrExporter.Tests.Dashboards;
@@ -11,6 +12,7 @@ internal static partial class NameChecks
 
     private static readonly ImmutableDictionary<string, ImmutableArray<string>> Labels = Catalogue
         .Cluster.Select(entry => entry.Family)
+        .Append(PageFamilies.Tickets.Family)
         .ToImmutableDictionary(family => family.Name, family => family.Labels)
         // Prometheus adds the job and instance labels to the exporter's own series.
         .AddRange(
@@ -30,6 +32,7 @@ internal static partial class NameChecks
                         "alertstate",
                         "severity",
                         "ticket",
+                        "problem",
                     ]
                 )
             )

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ClustermgrSimulator.Access;
 
 namespace ClustermgrExporter.Tests.Explored;
 
@@ -111,7 +112,7 @@ public sealed class ExploredPagesTests
         private readonly Random _random;
         private readonly List<string> _steps = [];
         private readonly List<(Fault Fault, int From, int To)> _faults = [];
-        private readonly List<(long All, long Failed)> _totals = [];
+        private readonly List<SentRequests> _totals = [];
         private readonly List<SentPage> _pages;
         private readonly string _settings;
 

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Tests.Explored;
 
 /// <summary>The yardstick for a sidecar. It analyzes that sidecar's responses as a central exporter would, and reports
 /// every page, without any vote, filter or safeguard.</summary>
-/// <param name="stored">The pages of the previous process, as with --storage.path.</param>
+/// <param name="stored">The pages that the sidecar has stored under --storage.path. Both start from these.</param>
 internal sealed class PlainSender(PageList? stored)
 {
     private readonly ClusterMemory _restored = new() { Paging = new(stored?.Open ?? [], stored?.Timers ?? []) };

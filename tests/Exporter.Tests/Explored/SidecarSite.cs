@@ -210,7 +210,7 @@ internal sealed class SidecarSite : IDisposable
     {
         if (_running.Remove(node, out var host))
         {
-            _storedPages[node] = host.Plain.Pages;
+            _storedPages[node] = host.Sidecar.Analysis.Paging;
             host.Sidecar.Dispose();
         }
     }

@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Tests.History;
 public sealed class HistoryCommandTests
 {
     [Theory]
-    [InlineData("", 0, @"\n  11111111 +2025-12-31 02:10:00 +4m30s +prod +all clients +10.0.0.2:9998 hangs\n")]
+    [InlineData("", 0, @"\n  11111111 +2025-12-31 02:10:00 +4m30s +prod +all clients +\S+ +10.0.0.2:9998 hangs\n")]
     [InlineData("--cluster=prod --since=12h", 0, @"^  ID.*\n  33333333 .*\(open\)\n  22222222 .*\n$")]
     [InlineData(
         "11111111",

@@ -162,7 +162,7 @@ public sealed class IncidentRecorderTests : IDisposable
                     {
                         At = DateTimeOffset.UnixEpoch.AddSeconds(second),
                     },
-                    clients: stage => stage with { Writes = new(ClientCan.Yes, null, []) }
+                    clients: stage => stage with { Latest = (new(ClientCan.Yes, null, []), null) }
                 )
             );
         }

@@ -12,22 +12,34 @@ public sealed class ClusterVerdictTests
     public void VerdictTextCountsAlertsBySeverity()
     {
         Assert.Equal((VerdictKind.Healthy, "healthy"), Verdict(PageWithAlerts()));
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(PageWithAlerts(Page)));
-        Assert.Equal((VerdictKind.Findings, "not healthy, 2 tickets"), Verdict(PageWithAlerts(Ticket, Ticket)));
+        Assert.Equal((VerdictKind.Findings, "no incident, but 1 page firing"), Verdict(PageWithAlerts(Page)));
         Assert.Equal(
-            (VerdictKind.Findings, "not healthy, 1 page and 2 tickets"),
+            (VerdictKind.Findings, "no incident, but 2 tickets firing"),
+            Verdict(PageWithAlerts(Ticket, Ticket))
+        );
+        Assert.Equal(
+            (VerdictKind.Findings, "no incident, but 1 page and 2 tickets firing"),
             Verdict(PageWithAlerts(Page, Ticket, Ticket))
         );
         var soon = Page with { FiresAt = Start };
         Assert.Equal(
-            (VerdictKind.Findings, "not healthy, 1 ticket, 2 alerts pending"),
+            (VerdictKind.Findings, "no incident, but 1 ticket firing, 2 pages pending"),
             Verdict(PageWithAlerts(Ticket, soon, soon))
         );
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 alert pending"), Verdict(PageWithAlerts(soon)));
+        Assert.Equal((VerdictKind.Findings, "no incident, but 1 page pending"), Verdict(PageWithAlerts(soon)));
         var distant = Ticket with { FiresAt = Start.AddHours(72) };
-        Assert.Equal((VerdictKind.Findings, "no incident, but 1 alert pending"), Verdict(PageWithAlerts(distant)));
+        Assert.Equal((VerdictKind.Findings, "no incident, but 1 ticket pending"), Verdict(PageWithAlerts(distant)));
         var once = PageWithAlerts(distant);
         Assert.Equal(Verdict(once), Verdict(once with { Evaluated = once.Evaluated! with { IsOneOffCheck = true } }));
+    }
+
+    [Fact]
+    public void ATestPageIsNoEmergency()
+    {
+        var status = PageWithAlerts(Page with { Name = "TestPage" });
+
+        Assert.Equal((VerdictKind.Findings, "no incident, but a test page is open"), Verdict(status));
+        Assert.Equal((false, true), (status.IsCritical, PageWithAlerts(Page).IsCritical));
     }
 
     /// <summary>An alert keeps firing for some minutes after recovery. A condition that only a PromQL rule decides may
@@ -38,9 +50,9 @@ public sealed class ClusterVerdictTests
         var ended = Page with { Kind = ConditionKind.NoLeader, FiredAt = Start };
         Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(PageWithAlerts(ended, ended)));
         var ofRule = ended with { Kind = ConditionKind.LeaderFlapping };
-        Assert.Equal((VerdictKind.Findings, "not healthy, 2 pages"), Verdict(PageWithAlerts(ended, ofRule)));
+        Assert.Equal((VerdictKind.Findings, "no incident, but 2 pages firing"), Verdict(PageWithAlerts(ended, ofRule)));
         var unread = ended with { Kind = ConditionKind.ProxiesDown };
-        Assert.Equal((VerdictKind.Findings, "not healthy, 1 page"), Verdict(PageWithAlerts(unread)));
+        Assert.Equal((VerdictKind.Findings, "no incident, but 1 page firing"), Verdict(PageWithAlerts(unread)));
     }
 
     [Fact]
@@ -101,13 +113,15 @@ public sealed class ClusterVerdictTests
             Of("a", "b").Says(0, Follower(1, 5, 0)).Says(1, Follower(2, 5, 0)),
             new AlertList([Page with { FiresAt = Start }], "")
         );
+        var unreadable = new ClientAnswer(ClientCan.No, WriteObstacle.Proxies, []);
+        var atRisk = new ClientAnswer(ClientCan.Yes, WriteObstacle.NoQuorum, []);
         ClusterStatus[] order =
         [
             unread with
             {
                 Analysis = Stages.Analyze(
                     unread.Snapshot,
-                    clients: stage => stage with { Reads = new(ClientCan.No, WriteObstacle.Proxies, []) }
+                    clients: stage => stage with { Reads = unreadable, Latest = (stage.Writes, unreadable) }
                 ),
             },
             // An unreachable cluster ranks high, because its clients may be affected.
@@ -122,7 +136,7 @@ public sealed class ClusterVerdictTests
             {
                 Analysis = Stages.Analyze(
                     leaderless.Snapshot,
-                    clients: stage => stage with { Writes = new(ClientCan.Yes, WriteObstacle.NoQuorum, []) }
+                    clients: stage => stage with { Writes = atRisk, Latest = (atRisk, null) }
                 ),
             },
             PageWithAlerts(Ticket, Ticket),

@@ -121,8 +121,10 @@ public sealed class DiskVerdictTests : SimulatedPolling
         Assert.Contains("disk 5 corrupts data", Describe(ConditionKind.DiskCorrupt), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void ADiskThatReusesAnIdIsNotCorrupt()
+    /// <param name="createdIn">Negative if the clock of the rebuilt cluster is behind the exporter's.</param>
+    [Theory]
+    [InlineData(1), InlineData(-30)]
+    public void ADiskThatReusesAnIdIsNotCorrupt(int createdIn)
     {
         Start(new());
         Play("io 5 corrupt", seconds: 40);
@@ -140,7 +142,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
                                 .. host.Value.Listed.Select(disk =>
                                     disk with
                                     {
-                                        CreatedAt = snapshot.WallClockAt.AddSeconds(1),
+                                        CreatedAt = snapshot.WallClockAt.AddSeconds(createdIn),
                                     }
                                 ),
                             ],

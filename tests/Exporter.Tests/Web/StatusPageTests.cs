@@ -18,7 +18,7 @@ public sealed partial class StatusPageTests
         await using var site = await StatusSite.StartAsync("prod", "test");
         var page = await site.TextAsync("/");
         Assert.Contains(
-            "<title>2 of 2 clusters not healthy · clustermgr-exporter</title>",
+            "<title>2 of 2 clusters need a look · clustermgr-exporter</title>",
             page,
             StringComparison.Ordinal
         );
@@ -400,7 +400,7 @@ public sealed partial class StatusPageTests
         var page = await site.TextAsync("/?findings=1");
         Assert.Equal(["worst", "bad"], Rows(page));
         Assert.Contains("value=\"1\" checked>", page, StringComparison.Ordinal);
-        Assert.Contains("<title>2 of 3 clusters not healthy · ", page, StringComparison.Ordinal);
+        Assert.Contains("<title>2 of 3 clusters need a look · ", page, StringComparison.Ordinal);
         Assert.Contains("<p id=\"shown\" class=\"shown\">2 of 3 clusters</p>", page, StringComparison.Ordinal);
     }
 

@@ -11,7 +11,8 @@ namespace Clustermgr.Analysis.Clients;
 /// <param name="WritesByMember">For each member, in configured order: whether its clients would write.</param>
 /// <param name="InferredWrites">Whether clients can write, based only on the members' responses.</param>
 /// <param name="Assumed">Whether they can write and read, with the canary too.</param>
-/// <param name="Writes">The same, with real requests too.</param>
+/// <param name="Writes">The same, with the recent requests too. Conditions and pages follow from this.</param>
+/// <param name="Latest">The same, with only the newest reading of requests. Views and titles show this.</param>
 public sealed record ClientAnalysis(
     DiskAnalysis Storage,
     ClientRequests Requests,
@@ -20,10 +21,14 @@ public sealed record ClientAnalysis(
     DateTimeOffset? RejectingSince,
     (ClientAnswer? Writes, ClientAnswer? Reads) Assumed,
     ClientAnswer? Writes,
-    ClientAnswer? Reads
+    ClientAnswer? Reads,
+    (ClientAnswer? Writes, ClientAnswer? Reads) Latest
 )
 {
     public MemberAnalysis Raft => Storage.Raft;
+
+    /// <summary>Whether nothing stands in the way of clients, by the newest reading.</summary>
+    public bool HaveRecovered => Latest is ({ Obstacle: null } or null, { Obstacle: null } or null);
     public HostAnalysis Services => Storage.Services;
     public ClusterSnapshot Snapshot => Storage.Snapshot;
 
@@ -114,12 +119,16 @@ public sealed record ClientAnalysis(
             inferred,
             since,
             (writes, reads),
-            Steady(
-                Explain(storage, ClientAnswers.AddRequests(Widen(writes), requests, both => both.Writes)),
-                memory.FailedPercent.Writes
-            ),
-            Steady(ClientAnswers.AddRequests(Widen(reads), requests, both => both.Reads), memory.FailedPercent.Reads)
+            AddWrites(both => both.Writes),
+            AddReads(both => both.Reads),
+            (AddWrites(both => both.Writes.Latest), AddReads(both => both.Reads.Latest))
         );
+
+        ClientAnswer? AddWrites(Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind) =>
+            Explain(storage, ClientAnswers.AddRequests(Widen(writes), requests, kind));
+
+        ClientAnswer? AddReads(Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind) =>
+            ClientAnswers.AddRequests(Widen(reads), requests, kind);
 
         ClientAnswer? Widen(ClientAnswer? answer) =>
             answer?.Obstacle == WriteObstacle.Proxies && FindFailingWithProxy(services, requests).Any()
@@ -197,13 +206,4 @@ public sealed record ClientAnalysis(
                 }
                 : null;
     }
-
-    /// <summary>Keeps the previous percentage while it is within a tenth, because it becomes a label value.</summary>
-    private static ClientAnswer? Steady(ClientAnswer? answer, int? before) =>
-        answer?.FailedPercent is { } now && before is { } old && Math.Abs(now - old) * 10 <= now
-            ? answer with
-            {
-                FailedPercent = old,
-            }
-            : answer;
 }

@@ -3,7 +3,7 @@ using Clustermgr.Sources.Canary;
 
 namespace Clustermgr.Analysis.Clients;
 
-/// <summary>Whether clients can write to a cluster, or read from it. All views and metrics show this result.</summary>
+/// <summary>Whether clients can write to a cluster, or read from it.</summary>
 /// <param name="Obstacle">The most urgent obstacle; null if requests succeed and are not at risk.</param>
 /// <param name="Where">The affected members, IDCs or code modes; empty if all are affected.</param>
 public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, ImmutableArray<string> Where)

@@ -99,7 +99,7 @@ internal static class ClientAnswers
                 (verdict.Fails || dead.Count == 0)
                 && !requests.Counted.Any(access => access.IsShared)
                 && verdict.Recent is { Failed: > 0, FailedShare: { } share }
-                    ? (int)Math.Ceiling(Math.Round(100 * share, 3))
+                    ? Math.Clamp((int)Math.Round(100 * share), 1, share < 1 ? 99 : 100)
                     : null,
         };
     }

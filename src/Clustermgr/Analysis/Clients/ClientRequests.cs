@@ -162,23 +162,40 @@ public sealed class ClientRequests
             || (reads.Fails && DoOthersWork(access, traffic => Classify(traffic).AnsweredReads));
     }
 
-    /// <summary>Requests per second, and the share that fails. The windows of the services differ in length.</summary>
+    /// <summary>The requests per second of the newest sample, and the share that fails in the newest reading.</summary>
     public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
     {
-        var (all, failed) = (0.0, 0.0);
-        foreach (var access in Measured)
+        var (perSecond, all, failed) = (0.0, 0.0, 0.0);
+        foreach (var window in Measured.Select(access => access.Window))
         {
-            var (count, length) = access.Window.Sum(
-                traffic => kind(Classify(traffic)),
-                Snapshot.At,
-                TrafficWindow.Minute,
-                TrafficWindow.EnoughRequests
-            );
+            // The readings of the services differ in length.
+            var (count, length) = window.Sum(Select, Snapshot.At, length: default, RequestCount.MinFailures);
             all += count.All / Math.Max(1, length.TotalSeconds);
             failed += count.Failed / Math.Max(1, length.TotalSeconds);
+            perSecond += Select(window.Samples[^1].Traffic).All / Math.Max(1, window.Samples[^1].Length.TotalSeconds);
         }
+        return (Measured.IsEmpty ? null : perSecond, all > 0 ? failed / all : null);
 
-        return (Measured.IsEmpty ? null : all, all > 0 ? failed / all : null);
+        RequestCount Select(Traffic traffic) => kind(Classify(traffic));
+    }
+
+    /// <summary>Returns when writes or reads last began and ceased to fail, through all services or one of them; null
+    /// unless they still count as failing.</summary>
+    public (DateTimeOffset From, DateTimeOffset To)? FindFailure(bool ofReads)
+    {
+        var failing = Counted
+            .Select(access => (access.Window, Verdicts: GetVerdicts(access)))
+            .Append((Window, Verdicts: (Writes, Reads)))
+            .Where(source => (ofReads ? source.Verdicts.Reads : source.Verdicts.Writes).Latest.Fails)
+            .Select(source =>
+                source.Window.FindLastFailure(
+                    traffic => ofReads ? Classify(traffic).AnsweredReads : traffic.Writes,
+                    Snapshot.Settings.Paging.FailingShare
+                )
+            )
+            .OfType<(DateTimeOffset From, DateTimeOffset To)>()
+            .ToList();
+        return failing.Count == 0 ? null : (failing.Min(run => run.From), failing.Max(run => run.To));
     }
 
     /// <summary>Says why the requests of some or all services are not counted; null if all are.</summary>

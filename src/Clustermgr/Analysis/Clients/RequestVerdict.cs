@@ -27,7 +27,7 @@ public sealed record RequestVerdict
     /// <summary>Requests must succeed for this long to end a failure, because it can come in waves.</summary>
     private static readonly TimeSpan CleanAfter = TimeSpan.FromMinutes(2);
 
-    /// <summary>What the views show, even for a burst. Null if the recent requests are too few to tell.</summary>
+    /// <summary>Whether the recent requests fail, even in a burst. Null if they are too few to tell.</summary>
     public ClientCan? Answer { get; private init; }
 
     public RequestCount Recent { get; private init; }
@@ -50,6 +50,26 @@ public sealed record RequestVerdict
         !IsSustained
         && Recent.FailedShare < Settings.FailingShare
         && Readings.Sum(reading => reading.Seconds) >= ShortWindow;
+
+    /// <summary>This verdict by the newest reading alone. The windows keep a page steady, but are no measurement.
+    /// </summary>
+    internal RequestVerdict Latest =>
+        this with
+        {
+            Answer =
+                !Fails && !NewestReading.Fails(Settings.FailingShare)
+                    ? Answer
+                    : NewestReading.FailedShare switch
+                    {
+                        >= NearlyAll => ClientCan.No,
+                        var share when share < Settings.FailingShare => ClientCan.Yes,
+                        _ => ClientCan.Sometimes,
+                    },
+            Recent = NewestReading,
+            IsFresh = IsFresh || (Fails && !FailsNow && NewestReading.FailedShare < Settings.FailingShare),
+        };
+
+    private RequestCount NewestReading { get; init; }
 
     private PagingSettings Settings { get; init; } = PagingSettings.Default;
 
@@ -121,6 +141,7 @@ public sealed record RequestVerdict
                 : recent.FailedShare < share || newest.FailedShare < share ? ClientCan.Yes
                 : null,
             Recent = recent,
+            NewestReading = window.GetNewest(kind, now),
             FailsNow = next.FailsNow && now - next.ReadAt < Thresholds.RequestsStaleAfter,
             IsFresh = !fails && SumLast(TrafficWindow.Minute / 2).FailedShare < share,
         };

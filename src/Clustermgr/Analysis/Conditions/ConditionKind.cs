@@ -102,6 +102,9 @@ public sealed class ConditionKind
     public static readonly ConditionKind IdcBottleneck = new(Scope.Idc) { IsDecidedByRule = true };
     public static readonly ConditionKind NoSpareHost = new(Scope.Idc) { IsDecidedByRule = true };
 
+    /// <summary>Supplies the text of NoSpareHost. It can hold for years, so it belongs to no incident.</summary>
+    public static readonly ConditionKind HostsNeeded = new(Scope.Idc, Role.Auxiliary);
+
     // Disks
     public static readonly ConditionKind DiskBroken = new(Scope.Cluster);
     public static readonly ConditionKind DiskHung = new(Scope.Cluster);

@@ -15,6 +15,7 @@ internal static class DiskConditions
             .. FindDisksNotReplaced(analysis.Snapshot.Disks, analysis.Snapshot.Hosts),
             .. FindUnitsLeftBehind(analysis.Snapshot.Disks),
             .. FindReservesLow(analysis),
+            .. FindIdcsWithoutSpareHost(analysis),
             .. FindIdcsWithoutSpareDisk(analysis),
         ];
 
@@ -131,8 +132,27 @@ internal static class DiskConditions
             )
         );
 
-    /// <summary>Without host_aware, a stripe needs one disk per unit. With host_aware, see NoSpareHost
-    /// instead.</summary>
+    private static IEnumerable<Condition> FindIdcsWithoutSpareHost(DiskAnalysis analysis) =>
+        ConditionKind.HostsNeeded.DecideEach(
+            isKnown: true,
+            from spare in DiskFacts.GetSpareHosts(analysis)
+            where spare.Hosts <= 0
+            let mode = analysis.Snapshot.WidestCodeMode!
+            let hosts = analysis.Snapshot.HostChunks!.Hosts.Values.Where(host => host.Idc == spare.Idc).ToList()
+            let down = hosts.Count(host => analysis.Services.Hosts.UnusableBlobnodes.Contains(host.Host))
+            let usable = mode.HostsPerIdc + spare.Hosts
+            select new Finding(
+                new(Idc: spare.Idc),
+                $"{spare.Idc} has {Pluralizer.Count(usable, "live blobnode")} with free chunks, "
+                    + $"and {mode.Name} needs {mode.HostsPerIdc}.",
+                spare.Hosts == 0 ? "Losing one stops all writes." : "That stops all writes.",
+                down > 0 ? $"Start the {Pluralizer.Count(down, "blobnode")} that {(down == 1 ? "is" : "are")} down."
+                    : hosts.Count > usable ? "Add disks to those that are full or read-only, or add a blobnode."
+                    : "Add a blobnode."
+            )
+        );
+
+    /// <summary>Without host_aware, a stripe needs one disk per unit.</summary>
     private static IEnumerable<Condition> FindIdcsWithoutSpareDisk(DiskAnalysis analysis)
     {
         if (

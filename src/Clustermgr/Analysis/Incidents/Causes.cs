@@ -351,6 +351,12 @@ internal static class Causes
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedDiskDropped,
         },
+        new("no_volumes", StorageCauses.FindNoVolumes, [NoAllocatableVolumes, .. OfClients])
+        {
+            Impact = Impact.SomeClients,
+            Obstacles = Unexplained,
+            FixedWhen = Messages.FixedWrites,
+        },
         new("cause_unknown", StorageCauses.FindUnexplained, OfClients)
         {
             Impact = Impact.SomeClients,
@@ -447,4 +453,7 @@ internal static class Causes
             FixedWhen = Messages.FixedMemberFollows,
         },
     ];
+
+    /// <summary>The position of a cause in <see cref="All"/>. Any other name comes last.</summary>
+    public static uint GetRank(string cause) => (uint)All.Select(row => row.Name).ToList().IndexOf(cause);
 }

@@ -26,7 +26,13 @@ public static class FaultAreas
     ];
 
     /// <summary>Whether the cause says only that clients fail or recover, which any fault can lead to.</summary>
-    public static bool IsSymptom(string cause) => cause is "cause_unknown" or "clients_hurt" or "hosts_return";
+    public static bool IsSymptom(string cause) =>
+        cause is "cause_unknown" or "no_volumes" or "clients_hurt" or "hosts_return";
+
+    public static bool CanFailClients(string cause) =>
+        IsSymptom(cause) || Causes.All.Any(row => row.Name == cause && !row.Obstacles.IsEmpty);
+
+    public static bool IsAboutDisks(string cause) => Find(cause) == ConditionKind.DiskBroken.Name;
 
     /// <summary>Returns a value that is equal for causes of the same area.</summary>
     public static string Find(string cause)

@@ -49,7 +49,14 @@ public sealed record Incident(
     internal bool IsLocal { get; init; }
 
     /// <summary>Whether this is the cause that failing clients are attributed to.</summary>
-    internal bool FailsClients { get; init; }
+    public bool FailsClients { get; internal init; }
+
+    /// <summary>The share of failing writes, or else reads, that this incident is blamed for; null if none is measured.
+    /// </summary>
+    public int? FailedPercent { get; internal init; }
+
+    /// <summary>The number of members, IDCs and hosts that have the fault.</summary>
+    public int Extent => Subjects.Length + Hosts.Length;
 
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
 

@@ -6,7 +6,7 @@ using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Incidents;
 
-internal static class IncidentFinder
+public static class IncidentFinder
 {
     /// <summary>A condition without a known cause may be transient, so it opens an incident only after this
     /// time.</summary>
@@ -23,6 +23,14 @@ internal static class IncidentFinder
         ConditionKind.DiskHung,
     ];
 
+    /// <summary>A fault can cause these, but they can also be months older than it.</summary>
+    private static readonly ConditionKind[] Shortages =
+    [
+        ConditionKind.RepairReserveLow,
+        ConditionKind.HostShortOfChunks,
+        ConditionKind.NoVolumes,
+    ];
+
     private static readonly ConditionKind[] OfDisks =
     [
         ConditionKind.DisksSilent,
@@ -31,7 +39,8 @@ internal static class IncidentFinder
     ];
 
     /// <summary>Returns the incidents, worst first. A symptom that no cause explains is a separate incident.</summary>
-    public static ImmutableArray<Incident> Find(ConditionAnalysis analysis)
+    /// <param name="blames">False if the failures of clients are explained already.</param>
+    internal static ImmutableArray<Incident> Find(ConditionAnalysis analysis, bool blames = true)
     {
         var left = analysis.Holding.ToList();
         if (left.Count == 0 && analysis.Clients.Writes?.Obstacle is null && analysis.Clients.Reads?.Obstacle is null)
@@ -39,7 +48,7 @@ internal static class IncidentFinder
             return [];
         }
         var found = new List<Incident>();
-        var (writes, reads) = (analysis.Clients.Writes, analysis.Clients.Reads);
+        var (writes, reads) = blames ? (analysis.Clients.Writes, analysis.Clients.Reads) : default;
         foreach (var cause in Causes.All)
         {
             foreach (var fault in cause.Find(analysis))
@@ -59,7 +68,7 @@ internal static class IncidentFinder
                 {
                     continue;
                 }
-                found.Add(Create(analysis, cause, fault, explained, failsClients ? (writes, reads) : default));
+                found.Add(Create(analysis, cause, fault, explained, failsClients ? analysis.Clients.Latest : null));
                 left.RemoveAll(explained.Contains);
                 if (failsClients)
                 {
@@ -85,7 +94,7 @@ internal static class IncidentFinder
 
     /// <summary>The incident of one hung or failed disk. If a larger incident covers the disk, such as a blocked
     /// repair, its remediation applies.</summary>
-    public static Incident? FindOfDisk(ConditionAnalysis analysis, Incident? larger, PageKind page, DiskReading disk)
+    internal static Incident? FindOfDisk(ConditionAnalysis analysis, Incident? larger, PageKind page, DiskReading disk)
     {
         var subject = new Subject(Host: disk.Host, Disk: $"{disk.Id}");
         var cause = Causes.All.First(cause => cause.Page == page);
@@ -95,9 +104,9 @@ internal static class IncidentFinder
         }
         if (cause.Find(analysis).Select(fault => fault.Narrow(subject)).OfType<Fault>().FirstOrDefault() is not { } own)
         {
-            return larger;
+            return larger is null ? null : larger with { Remediation = [.. larger.Remediation.Select(FollowOwn)] };
         }
-        var incident = Create(analysis, cause, own, [], default);
+        var incident = Create(analysis, cause, own, [], null);
         return
             larger is { Fault: not null }
             && larger.Page != page
@@ -106,10 +115,24 @@ internal static class IncidentFinder
             {
                 Cause = larger.Cause,
                 Also = larger.Fault,
-                Remediation = larger.Remediation,
+                Remediation = [.. larger.Remediation.Select(FollowOwn)],
             }
             : incident;
+
+        RemediationStep FollowOwn(RemediationStep step) =>
+            step.Action == RemediationAction.FollowRepair ? step with { Targets = [subject.Disk] } : step;
     }
+
+    /// <summary>The incident of clients that fail while no cause is blamed, as just after a member has recovered.
+    /// </summary>
+    public static Incident CreateUnexplained(ConditionAnalysis analysis) =>
+        Create(
+            analysis,
+            Causes.All.First(cause => cause.Name == "cause_unknown"),
+            new(Messages.NoCauseFound),
+            [],
+            analysis.Clients.Latest
+        );
 
     private static bool Explains(Cause cause, ClientAnswer? answer) =>
         answer?.Obstacle is { } obstacle && cause.Obstacles.Contains(obstacle);
@@ -119,9 +142,10 @@ internal static class IncidentFinder
         Cause cause,
         Fault fault,
         List<Condition> explained,
-        (ClientAnswer? Writes, ClientAnswer? Reads) clients
+        (ClientAnswer? Writes, ClientAnswer? Reads)? blamed
     )
     {
+        var clients = blamed ?? default;
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
         if (
             cause.Page is null
@@ -137,8 +161,10 @@ internal static class IncidentFinder
         if (impact >= Impact.ClientsSoon)
         {
             // Missing proxies always affect clients, even if an earlier cause was already blamed for their failures.
+            // Reads show that impact alone, and the measured share is the other cause's.
+            var ofProxies = analysis.Clients.Latest.Reads is { } reads ? reads with { FailedPercent = null } : null;
             (impact, impactText) = explained.Exists(condition => condition.Kind == ConditionKind.ProxiesDown)
-                ? DescribeImpact(analysis.Clients.Reads, analysis.Clients.Reads)
+                ? DescribeImpact(ofProxies, ofProxies)
                 : (cause.Impact, cause.ImpactText);
         }
         return new(
@@ -167,7 +193,8 @@ internal static class IncidentFinder
             IsProbed = cause.IsProbed,
             Page = cause.Page,
             IsLocal = cause.IsLocal,
-            FailsClients = clients != default,
+            FailsClients = blamed is not null,
+            FailedPercent = clients.Writes?.FailedPercent ?? clients.Reads?.FailedPercent,
             Hosts = fault.Hosts,
             Risk = (fault.Caveat, cause.StatesRisk ? analysis.Volumes.RiskText : null) switch
             {
@@ -175,7 +202,7 @@ internal static class IncidentFinder
                 var (caveat, risk) => caveat ?? risk,
             },
             Narrow = subject =>
-                fault.Narrow(subject) is { } own ? Create(analysis, cause, own, explained, clients) : null,
+                fault.Narrow(subject) is { } own ? Create(analysis, cause, own, explained, blamed) : null,
             Explains = condition => cause.IsExplained(fault, condition),
         };
     }
@@ -212,7 +239,7 @@ internal static class IncidentFinder
 
     private static Incident CreateOfClients(ConditionAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
     {
-        var (impact, impactText) = DescribeImpact(writes, reads);
+        var (impact, impactText) = DescribeImpact(analysis.Clients.Latest.Writes, analysis.Clients.Latest.Reads);
         var why = (writes?.Obstacle is null ? reads : writes)!.Reason;
         return new(
             "clients_hurt",
@@ -231,12 +258,16 @@ internal static class IncidentFinder
         };
     }
 
-    public static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
+    internal static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
         (writes?.Answer, reads?.Answer) switch
         {
             (ClientCan.No, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanWriteOrRead),
             (ClientCan.No, _) => (Impact.AllClients, Messages.NoClientCanWrite),
             (_, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanRead),
+            _ when (writes?.FailedPercent, reads?.FailedPercent) is ({ } ofWrites, { } ofReads) => (
+                Impact.SomeClients,
+                Messages.WritesAndReadsFail(ofWrites, ofReads)
+            ),
             _ when writes?.FailedPercent is { } percent => (Impact.SomeClients, Messages.WritesFail(percent)),
             _ when reads?.FailedPercent is { } percent => (Impact.SomeClients, Messages.ReadsFail(percent)),
             (ClientCan.Sometimes, ClientCan.Sometimes) => (
@@ -258,6 +289,10 @@ internal static class IncidentFinder
         var felt = explained.FindAll(condition =>
             condition.Kind.Role == ConditionRole.ClientImpact || OfOutages.Contains(condition.Kind)
         );
-        return (felt.Count > 0 ? felt : explained).Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
+        var acute = explained.FindAll(condition =>
+            condition.Kind.Role != ConditionRole.Informational && !Shortages.Contains(condition.Kind)
+        );
+        var telling = new[] { felt, acute }.FirstOrDefault(conditions => conditions.Count > 0) ?? explained;
+        return telling.Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
     }
 }

@@ -14,7 +14,8 @@ internal static class LeadingIncident
     /// date.</summary>
     public static ImmutableArray<Incident> Hold(ConditionAnalysis analysis, ImmutableArray<Incident> found)
     {
-        if (analysis.Memory.Leading is not var (past, confirmedAt))
+        // A measured impact is never held: it would be an old number.
+        if (analysis.Memory.Leading is not ({ FailedPercent: null } past, var confirmedAt))
         {
             return found;
         }
@@ -42,7 +43,7 @@ internal static class LeadingIncident
         }
 
         // The cause is no longer found, but client requests still fail, or a member responds only now and then.
-        var clientsFail = analysis.Clients.Writes?.Obstacle is not null && remaining.Count > 0;
+        var clientsFail = analysis.Clients.Latest.Writes?.Obstacle is not null && remaining.Count > 0;
         var impactFalls = past.IsUrgent && found.All(incident => incident.Impact > past.Impact);
         var mayRelapse = analysis.Raft.Members.Any(member => member.Record.Latency.IsUnsteady);
         var waiting = past with
@@ -125,8 +126,6 @@ internal static class LeadingIncident
     /// <summary>If the impact is equal, the cause that is listed first in <see cref="Causes"/> counts as
     /// worse.</summary>
     private static bool IsWorse(Incident past, Incident current) =>
-        past.Impact < current.Impact || (past.Impact == current.Impact && GetRank(past) < GetRank(current));
-
-    private static uint GetRank(Incident incident) =>
-        (uint)Causes.All.Select(cause => cause.Name).ToList().IndexOf(incident.Cause);
+        past.Impact < current.Impact
+        || (past.Impact == current.Impact && Causes.GetRank(past.Cause) < Causes.GetRank(current.Cause));
 }

@@ -78,6 +78,13 @@ internal static class StorageCauses
             : [new(Messages.NoCauseFound, new RemediationStep(RemediationAction.FindCause, failing))];
     }
 
+    /// <summary>Clients write to the volumes that the proxies hold, so a lack of volumes is a cause only once writes
+    /// fail.</summary>
+    public static IEnumerable<Fault> FindNoVolumes(ConditionAnalysis analysis) =>
+        analysis.Holds(ConditionKind.NoAllocatableVolumes) && analysis.Clients.Writes is { IsUnexplained: true }
+            ? FindUnexplained(analysis).Select(fault => fault with { What = Messages.NoVolumeAllocatable })
+            : [];
+
     /// <summary>The access services whose canaries fail. Omits canaries whose last attempt succeeded, although they
     /// still count as failing until they have succeeded several times.</summary>
     private static ImmutableArray<string> GetFailing(ConditionAnalysis analysis)

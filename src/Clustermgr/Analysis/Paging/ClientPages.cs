@@ -163,7 +163,8 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         {
             details = ["The access services are shared, so another cluster may be failing instead.", .. details];
         }
-        var (impact, text) = IncidentFinder.DescribeImpact(Clients.Writes, Clients.Reads);
+        var (impact, _) = IncidentFinder.DescribeImpact(Clients.Writes, Clients.Reads);
+        var (_, text) = IncidentFinder.DescribeImpact(Clients.Latest.Writes, Clients.Latest.Reads);
         var kind = impact == Impact.AllClients ? PageKind.AllClientsFail : PageKind.SomeClientsFail;
         return new(new(kind, subject), trigger, cause, needs)
         {

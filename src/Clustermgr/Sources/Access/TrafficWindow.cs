@@ -33,6 +33,41 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
     public RequestCount GetRecent(Func<Traffic, RequestCount> kind, DateTimeOffset now) =>
         Sum(kind, now, Minute, EnoughRequests).Count;
 
+    /// <summary>The newest reading: one sample, or as many as have ten requests together.</summary>
+    public RequestCount GetNewest(Func<Traffic, RequestCount> kind, DateTimeOffset now) =>
+        Sum(kind, now, length: default, RequestCount.MinFailures).Count;
+
+    /// <summary>Returns when the current run of failing requests began and ended; null if there is none. In the first
+    /// and the last sample of a run, the failures are taken to lie at its inner edge.</summary>
+    public (DateTimeOffset From, DateTimeOffset To)? FindLastFailure(Func<Traffic, RequestCount> kind, double share)
+    {
+        List<(TrafficSample Sample, double Share)> run = [];
+        for (var (i, clean) = (Samples.Length - 1, 0L); i >= 0 && clean < RequestCount.MinFailures; i--)
+        {
+            var count = kind(Samples[i].Traffic);
+            // One failure among many requests may be a background error.
+            if (count.FailedShare >= share && (count.Failed > 1 || count.All < RequestCount.MinFailures))
+            {
+                run.Add((Samples[i], count.FailedShare.Value));
+                clean = 0;
+            }
+            else
+            {
+                clean += count.All;
+            }
+        }
+        if (run is not [var last, ..])
+        {
+            return null;
+        }
+        var (first, level) = (run[^1], run.Count == 1 ? 1 : run.Max(failing => failing.Share));
+        var from = first.Sample.At - (first.Sample.Length * first.Share / level);
+        return (
+            from,
+            run.Count == 1 ? last.Sample.At : last.Sample.At - (last.Sample.Length * (1 - (last.Share / level)))
+        );
+    }
+
     /// <summary>Sums the newest samples, until they cover both a length of time and a number of requests.</summary>
     public (RequestCount Count, TimeSpan Length) Sum(
         Func<Traffic, RequestCount> kind,

@@ -4,6 +4,9 @@ public readonly record struct DiskChunks(ulong Id, string Path, long Used, long 
 {
     public bool IsReadonly { get; init; }
 
+    /// <inheritdoc cref="DiskReading.UsableChunks"/>
+    internal long Usable { get; init; }
+
     internal DateTimeOffset? CreatedAt { get; init; }
 
     public long Size { get; init; }

@@ -7,6 +7,9 @@ public sealed record DiskDamage(long BadShards, ImmutableHashSet<uint> Volumes, 
 {
     public static readonly TimeSpan Retention = TimeSpan.FromDays(7);
 
+    /// <summary>When the disk was created, by the first list of disks after the report; null until then.</summary>
+    public DateTimeOffset? DiskCreatedAt { get; init; }
+
     /// <summary>Consecutive samples in which a finished inspection had found nothing.</summary>
     internal int CleanSamples { get; private init; }
 
@@ -27,6 +30,7 @@ public sealed record DiskDamage(long BadShards, ImmutableHashSet<uint> Volumes, 
                 counters.BadShards >= known.BadShards ? at : known.ReportedAt
             )
             {
+                DiskCreatedAt = known.DiskCreatedAt,
                 CleanSamples = clean,
             };
     }

@@ -6,12 +6,11 @@ namespace Clustermgr.Sources.Disks;
 public static class DiskUpdates
 {
     /// <summary>Applies all lists of a round at once, so that a disk moving between lists does not disappear.</summary>
-    public static ClusterSnapshot Apply(this ClusterSnapshot before, IReadOnlyDictionary<DiskState, DiskList> lists) =>
-        before with
-        {
-            Disks = before.Disks.Apply(lists, before.At, before.HostChunks).WithReplaced(before.HostChunks),
-            DisksAttempted = true,
-        };
+    public static ClusterSnapshot Apply(this ClusterSnapshot before, IReadOnlyDictionary<DiskState, DiskList> lists)
+    {
+        var disks = before.Disks.Apply(lists, before.At, before.HostChunks).WithReplaced(before.HostChunks);
+        return before with { Disks = disks, HostChunks = before.HostChunks?.Without(disks), DisksAttempted = true };
+    }
 
     public static ClusterSnapshot Apply(this ClusterSnapshot before, HostChunks hosts) =>
         before with
@@ -53,22 +52,41 @@ public static class DiskUpdates
             Disks = before.Disks with { Progress = before.Disks.Progress.SetItem(progress.Disk, progress) },
         };
 
-    /// <summary>Forgets the bad shards of each disk whose id now belongs to another disk.</summary>
+    /// <summary>Forgets the bad shards of each disk whose id now belongs to another disk, as in a cluster that was
+    /// rebuilt. Otherwise notes when the disk was created, which tells the next disk from it.</summary>
     private static DiskIoRecords ForgetPredecessors(ClusterSnapshot before, HostChunks hosts)
     {
         var records = before.DiskIo.ByHost;
         foreach (var (host, measured) in before.DiskIo.ByHost)
         {
-            records = records.SetItem(host, measured.RemoveAll(io => io.Damage is not null && IsSucceeded(host, io)));
+            if (measured.Any(io => io.Damage is not null))
+            {
+                var kept = measured.RemoveAll(io => io.Damage is not null && IsSucceeded(host, io));
+                records = records.SetItem(host, [.. kept.Select(io => AddCreation(host, io))]);
+            }
         }
         return before.DiskIo with { ByHost = records };
 
+        DiskIo AddCreation(string host, DiskIo io) =>
+            io.Damage is { DiskCreatedAt: null } damage
+                ? io with
+                {
+                    Damage = damage with { DiskCreatedAt = Find(hosts, host, io).CreatedAt },
+                }
+                : io;
+
+        static DiskChunks Find(HostChunks? listing, string host, DiskIo io) =>
+            (listing?.GetDisks(host) ?? []).FirstOrDefault(disk => disk.Id == io.Id);
+
         bool IsSucceeded(string host, DiskIo io) =>
-            hosts.GetDisks(host).FirstOrDefault(disk => disk.Id == io.Id) is { Path: not null } listed
+            Find(hosts, host, io) is { Path: not null } listed
             && (
                 listed.CreatedAt > before.ToWallClock(io.Damage!.ReportedAt)
-                || before.LastHostChunks?.GetDisks(host).Any(disk => (disk.Id, disk.Path) == (io.Id, listed.Path))
-                    is false
+                || (io.Damage.DiskCreatedAt is { } created && listed.CreatedAt != created)
+                || (
+                    before.LastHostChunks is { } last
+                    && (Find(last, host, io).Path, Find(last, host, io).CreatedAt) != (listed.Path, listed.CreatedAt)
+                )
             );
     }
 }

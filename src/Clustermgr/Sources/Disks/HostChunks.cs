@@ -59,6 +59,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
                     new(disk.Id, disk.Path, disk.UsedChunks ?? 0, disk.FreeChunks ?? 0)
                     {
                         IsReadonly = disk.Readonly,
+                        Usable = disk.UsableChunks ?? 0,
                         Size = disk.Size ?? 0,
                         CreatedAt = disk.CreatedAt,
                     }
@@ -81,6 +82,50 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
         var whole = Summarize(at);
         whole._reserves = [.. whole.FindReserves([])];
         return whole;
+    }
+
+    /// <summary>Applies the lists of abnormal disks, which are read more often than this one. A disk that is being
+    /// dropped takes no new chunks, and any other has left.</summary>
+    public HostChunks Without(DiskRecords abnormal)
+    {
+        var hosts = Hosts;
+        foreach (var (disk, state, _) in abnormal.All)
+        {
+            if (
+                hosts.GetValueOrDefault(disk.Host) is not { } host
+                || host.Listed.FirstOrDefault(known => known.Id == disk.Id) is not { Path: not null } listed
+                || (state == DiskState.Dropping && listed.IsReadonly)
+            )
+            {
+                continue;
+            }
+            hosts = hosts.SetItem(
+                disk.Host,
+                host with
+                {
+                    Disks = host.Disks - (listed.IsReadonly ? 0 : 1),
+                    Free = host.Free - listed.Usable,
+                    Used = host.Used - (state == DiskState.Dropping ? 0 : listed.Used),
+                    Listed =
+                        state == DiskState.Dropping
+                            ? host.Listed.Replace(listed, listed with { IsReadonly = true, Usable = 0 })
+                            : host.Listed.Remove(listed),
+                }
+            );
+        }
+        if (hosts == Hosts)
+        {
+            return this;
+        }
+        return new HostChunks(BeganAt, At)
+        {
+            Disks = Disks,
+            Hosts = hosts.RemoveRange(hosts.Values.Where(host => host.Listed.IsEmpty).Select(host => host.Host)),
+            Unknown = Unknown,
+            ReadOnlyDisks = ReadOnlyDisks.Union(
+                abnormal.All.Where(disk => disk.IsDropping).Select(disk => disk.Disk.Id)
+            ),
+        }.Complete(At);
     }
 
     private HostChunks Summarize(DateTimeOffset at)

@@ -85,7 +85,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         _answeredAt = Failure is null ? now : _answeredAt;
         var own = services.Registry.Sidecar?.Publication.Analysis;
         _gate = own is null ? null : _gate ?? new();
-        _gate?.Advance(own!.Snapshot, now, _answeredAt);
+        _gate?.Advance(own!.Snapshot, own.Paging.Open, now, _answeredAt);
         DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {

@@ -22,6 +22,9 @@ internal sealed class SidecarGate
     private double _phaseBegan;
     private double _now;
 
+    /// <summary>Whether a page was ready to be sent when Alertmanager last answered.</summary>
+    private bool _hadPage;
+
     private enum Phase
     {
         Steady,
@@ -34,8 +37,9 @@ internal sealed class SidecarGate
 
     /// <param name="now">The monotonic time in seconds.</param>
     /// <param name="answeredAt">The last evaluation that followed a successful request to Alertmanager.</param>
-    public void Advance(ClusterSnapshot snapshot, double now, double answeredAt)
+    public void Advance(ClusterSnapshot snapshot, IEnumerable<Page> pages, double now, double answeredAt)
     {
+        _hadPage = answeredAt >= now ? pages.Any(IsReady) : _hadPage;
         var isDark = now - answeredAt >= BlackoutSeconds && snapshot.Sidecars.All(peer => peer.Report is null);
         var next = _phase switch
         {
@@ -43,6 +47,7 @@ internal sealed class SidecarGate
             Phase.Steady when _snapshot is { IsCutOff: true } && !snapshot.IsCutOff => Phase.LookingAgain,
             Phase.Blackout when !isDark => Phase.LookingAgain,
             // No new wait begins before the pages of this one are delivered, however often the link fails.
+            Phase.LookingAgain when isDark && !_hadPage => Phase.Blackout,
             Phase.LookingAgain when answeredAt > _phaseBegan + MaxWaitSeconds => Phase.Steady,
             _ => _phase,
         };
@@ -51,8 +56,7 @@ internal sealed class SidecarGate
     }
 
     public bool MayOpen(Page page) =>
-        page is { IsProven: true, IsOverruled: false }
-        && HasWaited(page.State == PageState.Firing ? LookAgainSeconds : MaxWaitSeconds);
+        IsReady(page) && HasWaited(page.State == PageState.Firing ? LookAgainSeconds : MaxWaitSeconds);
 
     /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
     public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
@@ -67,10 +71,13 @@ internal sealed class SidecarGate
                     || _snapshot.Members.Any(member => member.Name == peer.Member && member.Up)
         );
 
-    /// <summary>A sidecar without a vote may have resolved a page whose fault is gone. A renewal would reopen it.
-    /// </summary>
+    /// <summary>A sidecar without a vote may have resolved a page whose fault is gone, or that this one has only
+    /// restored. A renewal would reopen it.</summary>
     public bool MayBeResolved(Page page) =>
-        page.State == PageState.Recovering && _snapshot!.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
+        (page.State == PageState.Recovering || !page.IsProven)
+        && _snapshot!.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
+
+    private static bool IsReady(Page page) => page is { IsProven: true, IsOverruled: false };
 
     private bool HasWaited(double seconds) =>
         _phase == Phase.Steady || (_phase == Phase.LookingAgain && _now - _phaseBegan >= seconds);

@@ -87,7 +87,7 @@ internal static class QuorumFamilies
             analysis =>
                 analysis.Snapshot.Settings.Sidecar
                     ? default
-                    : analysis.Clients.Writes?.Answer switch
+                    : analysis.Clients.Latest.Writes?.Answer switch
                     {
                         null => default(double?),
                         ClientCan.Yes => 1,

@@ -20,11 +20,14 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     private const string Order = ".y?sn";
 
     /// <summary>Client failures less than this far apart are merged into one period.</summary>
-    private static readonly TimeSpan MaxFailureGap = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxFailureGap = TimeSpan.FromSeconds(20);
 
     private readonly char[] _minutes = (saved?.Minutes ?? "").PadLeft(Minutes, NoData)[^Minutes..].ToCharArray();
     private ClientCan _answer;
-    private DateTimeOffset? _failedAt;
+    private DateTimeOffset? _canaryFailedAt;
+
+    /// <summary>The end of the period before <see cref="Failure"/>, which no later period may overlap.</summary>
+    private DateTimeOffset _previousEnd;
 
     /// <summary>The most recent period of client failures; null if there has been none.</summary>
     public TimeRange? Failure { get; private set; } = saved?.Failure;
@@ -57,28 +60,30 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     /// one.</summary>
     public void Interrupt() => IsFailing = false;
 
+    /// <param name="counted">When the requests of real clients have failed; null unless they still do.</param>
     /// <param name="minutes">The number of minutes that have begun since the last call.</param>
     /// <param name="since">The time since which the cluster has been observed without a gap.</param>
     /// <returns>Whether client availability differs from the last known value.</returns>
     public bool Observe(
         ClientAnswer? answer,
+        TimeRange? counted,
         ClusterSnapshot snapshot,
         long minutes,
         DateTimeOffset since,
         DateTimeOffset now
     )
     {
-        var (fails, at) = FindFailure(answer, snapshot, now);
+        var (fails, at) = counted is null ? FindFailure(answer, snapshot) : (true, counted.From);
         at = at < since ? since : at;
         if (fails is true)
         {
-            var continues = Failure is { } last && (IsFailing || (at - last.To).Duration() < MaxFailureGap);
-            Failure = new(continues ? Failure!.From : at, now);
+            Extend(at ?? now, counted?.To ?? now);
         }
-        else if (fails is false && IsFailing && Failure!.To >= since)
+        else if (fails is false && IsFailing && Failure!.To >= since && at >= Failure.From)
         {
-            Failure = Failure with { To = at };
+            Failure = Failure with { To = at.Value };
         }
+        _canaryFailedAt = fails is true && counted is null ? _canaryFailedAt : null;
 
         IsFailing = fails ?? IsFailing;
         if (answer is null)
@@ -99,14 +104,26 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         return changed;
     }
 
-    /// <summary>Determines whether client requests fail, and since when. Prefers the canary's raw results, because the
-    /// canary's verdict lags two requests behind. A change is dated halfway between a successful and a failed request.
-    /// Unanswered requests are ignored while no member is reachable either.</summary>
-    private (bool? Fails, DateTimeOffset Since) FindFailure(
-        ClientAnswer? answer,
-        ClusterSnapshot snapshot,
-        DateTimeOffset now
-    )
+    private void Extend(DateTimeOffset from, DateTimeOffset to)
+    {
+        if (Failure is { } last && (IsFailing || (from >= last.From && from - last.To < MaxFailureGap)))
+        {
+            from = from < last.From ? from : last.From;
+        }
+        else
+        {
+            _previousEnd = Failure?.To is { } end && end < to ? end : default;
+        }
+        from = from > _previousEnd ? from : _previousEnd;
+        Failure = new(from, to > from ? to : from);
+    }
+
+    /// <summary>Determines whether clients fail, apart from their counted requests. Prefers the canary's raw results,
+    /// because its verdict lags two requests behind. Unanswered requests are ignored while no member is reachable.
+    /// </summary>
+    /// <returns>The time of the change, halfway between a successful and a failed request; null without a canary.
+    /// </returns>
+    private (bool? Fails, DateTimeOffset? Since) FindFailure(ClientAnswer? answer, ClusterSnapshot snapshot)
     {
         var tries = snapshot.Canaries.IsEmpty ? null : snapshot.CanaryTries.Select(getTries).ToList();
         var tried = tries
@@ -117,14 +134,16 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         if (tried?.FindAll(last => last.Error.Length > 0) is [_, ..] failed)
         {
             var began = failed.Min(last => last.At - last.Took);
-            _failedAt = failed.Max(last => last.At);
+            _canaryFailedAt = failed.Max(last => last.At);
             return (true, Between(tries!.Select(history => history.LastSuccess).Where(at => at <= began).Max(), began));
         }
         if (tries is null or [])
         {
-            return (answer is null ? null : answer.Answer != ClientCan.Yes, now);
+            return (answer is null ? null : answer.Answer != ClientCan.Yes, null);
         }
-        return tried is [_, ..] ? (false, Between(_failedAt, snapshot.At)) : (null, now);
+        return tried is [_, ..]
+            ? (false, _canaryFailedAt is null ? null : Between(_canaryFailedAt, snapshot.At))
+            : (null, null);
 
         DateTimeOffset Between(DateTimeOffset? from, DateTimeOffset to) =>
             snapshot.ToWallClock(to - ((to - (from ?? to)) / 2));

@@ -15,6 +15,9 @@ internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Mess
     /// <summary>The text of the event, readable without the subject in front of it.</summary>
     public string Sentence => Kind == Disk ? $"disk {Text}" : $"{Text}";
 
+    /// <summary>How long before it was noticed the change happened.</summary>
+    public TimeSpan Age { get; init; }
+
     /// <summary>Which part of the subject changed, when several parts change independently.</summary>
     public string Part { get; init; } = "";
 }

@@ -19,6 +19,10 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
 
     private readonly Queue<Sample> _samples = new(MaxSamples);
     private readonly Queue<ClusterEvent> _events = new();
+
+    /// <summary>The samples on both sides of each time at which values became unknown or known again.</summary>
+    private readonly Queue<Sample> _edges = new();
+    private Sample? _lastObserved;
     private long _minute;
 
     public IncidentRecorder Incidents { get; } = incidents ?? new(cluster, _ => { });
@@ -63,6 +67,35 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
                 _samples.Dequeue();
             }
             _samples.Enqueue(Sample.FromAnalysis(analysis));
+        }
+    }
+
+    /// <summary>Notes where a gap in the values begins and ends, because it is usually shorter than a minute.</summary>
+    public void MarkGaps(ClusterAnalysis analysis)
+    {
+        var sample = Sample.FromAnalysis(analysis);
+        lock (sequence.Gate)
+        {
+            if (_lastObserved is { } last && !last.KnowsTheSameAs(sample))
+            {
+                _edges.Enqueue(last);
+                _edges.Enqueue(sample);
+            }
+            while (_edges.Count > MaxSamples)
+            {
+                _edges.Dequeue();
+            }
+            _lastObserved = sample;
+        }
+    }
+
+    /// <summary>Returns <see cref="Samples"/> together with the edges of their gaps.</summary>
+    public ImmutableArray<Sample> GetPlotted()
+    {
+        lock (sequence.Gate)
+        {
+            var all = _samples.Concat(_edges).OrderBy(sample => sample.At);
+            return [.. all.Select(sample => sample with { At = sample.At + _wallOffset })];
         }
     }
 

@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Polling.History;
 
 /// <summary>A fault and its recovery, as stored and as served by the API. All times are wall-clock times.</summary>
 /// <param name="Cause">The cause that <paramref name="Title"/> describes.</param>
-/// <param name="Title">The title at the time when the incident first reached its worst impact.</param>
+/// <param name="Title">The title at the incident's worst impact.</param>
 /// <param name="Impact">The worst impact, including the recovery phase.</param>
 /// <param name="End">When the incident was first seen to be over, or else when it was last observed.</param>
 /// <param name="Unobserved">The periods in which the exporter was stopped or frozen, or its clock jumped.</param>
@@ -30,6 +30,8 @@ internal sealed record IncidentRecord(
     int Omitted
 )
 {
+    private const int MaxListedSubjects = 4;
+
     /// <summary>Null if no access service was measured during the incident.</summary>
     public FailedRequests? FailedRequests { get; init; }
 
@@ -38,6 +40,19 @@ internal sealed record IncidentRecord(
 
     /// <summary>Stored records without a fault have it only in their title.</summary>
     public string GetFault() => Fault ?? Title.Split(": ", 2)[^1];
+
+    /// <summary>Returns how long writes have failed in all; null if they never did.</summary>
+    public TimeSpan? GetWritesFailedFor() =>
+        WriteFailures.IsEmpty ? null : TimeSpan.FromTicks(WriteFailures.Sum(range => (range.To - range.From).Ticks));
+
+    /// <summary>Lists the subjects if there are several, because the title names only one.</summary>
+    public string DescribeSubjects() =>
+        Subjects.Length switch
+        {
+            < 2 => "",
+            <= MaxListedSubjects => $" ({string.Join(", ", Subjects)})",
+            _ => $" ({string.Join(", ", Subjects.Take(MaxListedSubjects))}, …)",
+        };
 
     /// <summary>The translatable title. It is not stored, so after a restart only the English title is
     /// available.</summary>

@@ -33,6 +33,9 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
 
     /// <summary>The requests that have been added to an incident, or belong to none.</summary>
     private Traffic _counted;
+
+    /// <summary>The failures up to this time are in incidents that have been closed.</summary>
+    private DateTimeOffset _closedUntil;
     private bool _isRestarted = saved is not null;
 
     /// <summary>The longest expected time between polls. A longer pause is recorded as a gap in observation.</summary>
@@ -71,17 +74,31 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             (_observedAt, _isRestarted) = (now, false);
             var (begun, since) = (isObserved ? minutes : 0, _gap?.To ?? DateTimeOffset.MinValue);
             var clients = analysis.Clients;
-            var (writes, reads) = clients.MayBeReplacingPods ? clients.Assumed : (clients.Writes, clients.Reads);
-            ImmutableArray<ClusterChange> changes = [];
-            if (_writes.Observe(writes, snapshot, begun, since, now))
+            var (writes, reads) = clients.MayBeReplacingPods ? clients.Assumed : clients.Latest;
+            return
+            [
+                .. Observe(_writes, writes, ofReads: false, UiMessages.ClientWrites),
+                .. Observe(_reads, reads, ofReads: true, UiMessages.ClientReads),
+            ];
+
+            IEnumerable<ClusterChange> Observe(ClientHealth health, ClientAnswer? answer, bool ofReads, Message name)
             {
-                changes = changes.Add(Describe(writes!, "writes", UiMessages.ClientWrites));
+                var (wasFailing, counted) = (health.IsFailing, FindCounted(clients, ofReads));
+                // Without a canary, reads have an answer only while they fail.
+                answer ??=
+                    wasFailing && ofReads && !clients.Requests.Counted.IsEmpty ? new(ClientCan.Yes, null, []) : null;
+                if (health.Observe(answer, counted, snapshot, begun, since, now))
+                {
+                    var at =
+                        answer!.Answer == ClientCan.Yes ? health.Failure?.To
+                        : wasFailing ? now
+                        : counted?.From;
+                    yield return Describe(answer, ofReads ? "reads" : "writes", name) with
+                    {
+                        Age = now - at is { } age && age < SettleTime && at >= since ? age : default,
+                    };
+                }
             }
-            if (_reads.Observe(reads, snapshot, begun, since, now))
-            {
-                changes = changes.Add(Describe(reads!, "reads", UiMessages.ClientReads));
-            }
-            return changes;
         }
     }
 
@@ -90,39 +107,19 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     {
         lock (_lock)
         {
-            var found = analysis.FoundIncidents.RemoveAll(incident =>
-                analysis.Clients.MayBeReplacingPods && incident.Explains(ConditionKind.AccessUnresponsive.No)
-            );
-            if (_isRestarted || _observedAt is not { } now || (_open.Count == 0 && found.IsEmpty))
+            if (_isRestarted || _observedAt is not { } now)
             {
-                // Failures that are still in the window may be the beginning of an incident.
-                var requests = analysis.Clients.Requests;
-                _counted = requests.Get(AccessState.Failing).Any()
-                    ? _counted
-                    : new(
-                        Settle(_counted.Writes, requests.Total.Writes.Since(requests.Writes.Recent)),
-                        Settle(_counted.Reads, requests.Total.Reads.Since(requests.Reads.Recent)),
-                        0
-                    );
                 return;
             }
-            var present = found.ToLookup(incident =>
-                Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis.Snapshot, now)
-            );
-            _open.ForEach(open => open.Update([.. present[open]], now));
-            var current = _open.MaxBy(open => (open.IsUrgent, open.ChangedAt))!;
-            // Failed requests belong to an outage that has just ended, not to a milder fault that follows it.
-            var outage = _open.MaxBy(open =>
-                (open.IsUrgent, open.Record.Impact <= Impact.ClientsSoon, open.ChangedAt)
-            )!;
-            outage.AddFailures(GetRecent(_writes), GetRecent(_reads));
-            if (!analysis.Clients.Requests.Measured.IsEmpty)
-            {
-                var (before, total) = (_counted, _counted = analysis.Clients.Requests.Total);
-                outage.AddFailedRequests(
-                    Math.Max(0, total.Writes.Since(before.Writes).Failed),
-                    Math.Max(0, total.Reads.Since(before.Reads).Failed)
+            var present = FindIncidents(analysis, now)
+                .ToLookup(incident =>
+                    Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis.Snapshot, now)
                 );
+            _open.ForEach(open => open.Update([.. present[open]], now));
+            AddFailures(analysis.Clients.Requests, now);
+            if (_open.MaxBy(open => (open.IsUrgent, open.ChangedAt)) is not { } current)
+            {
+                return;
             }
             foreach (var page in analysis.Paging.Open.Where(alerts.Delivers))
             {
@@ -144,9 +141,6 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
 
             bool MayContinue(OpenIncident open) =>
                 open.IsUnconfirmed && now - _gap?.To < RediscoveredWithin && analysis.CannotRuleOut(open.Record.Cause);
-
-            TimeRange? GetRecent(ClientHealth clients) =>
-                clients.Failure is { } last && now - last.To < SettleTime ? last : null;
         }
     }
 
@@ -157,6 +151,76 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         {
             _open.ForEach(open => open.AddUnobserved(new(open.Record.End, open.Record.End)));
             Close(_ => true);
+        }
+    }
+
+    private static TimeRange? FindCounted(ClientAnalysis clients, bool ofReads) =>
+        clients.Requests.FindFailure(ofReads) is var (from, to)
+            ? new(clients.Snapshot.ToWallClock(from), clients.Snapshot.ToWallClock(to))
+            : null;
+
+    /// <summary>Leaves out what clients do not notice, and adds failures that have no incident.</summary>
+    private ImmutableArray<Incident> FindIncidents(ClusterAnalysis analysis, DateTimeOffset now)
+    {
+        var clients = analysis.Clients;
+        var found = analysis.FoundIncidents.RemoveAll(incident =>
+            incident.Explains(ConditionKind.AccessUnresponsive.No)
+                ? clients.MayBeReplacingPods
+                : incident.IsRecovery && clients.HaveRecovered
+        );
+        var isUnexplained =
+            (FindCounted(clients, ofReads: false) ?? FindCounted(clients, ofReads: true)) is not null
+            && !found.Any(incident => FaultAreas.CanFailClients(incident.Cause))
+            && FindOwner(now) is null or { Record.Cause: "cause_unknown" };
+        return isUnexplained ? found.Add(IncidentFinder.CreateUnexplained(analysis.Diagnosis)) : found;
+    }
+
+    /// <summary>Finds the one incident that failing requests belong to: that of their cause, or else the latest one
+    /// whose cause can fail clients.</summary>
+    private OpenIncident? FindOwner(DateTimeOffset now) =>
+        _open
+            .Where(open => now - open.CouldFailClientsAt < SettleTime)
+            .MaxBy(open => (now - open.BlamedAt < SettleTime ? open.BlamedAt : null, open.ChangedAt));
+
+    private void AddFailures(ClientRequests requests, DateTimeOffset now)
+    {
+        if (!requests.Measured.IsEmpty)
+        {
+            _open.ForEach(open => open.AddFailedRequests(0, 0));
+        }
+        if (FindOwner(now) is not { } owner)
+        {
+            // Failures that are still in the window may be the beginning of an incident.
+            _counted = requests.Get(AccessState.Failing).Any()
+                ? _counted
+                : new(
+                    Settle(_counted.Writes, requests.Total.Writes.Since(requests.Writes.Recent)),
+                    Settle(_counted.Reads, requests.Total.Reads.Since(requests.Reads.Recent)),
+                    0
+                );
+            return;
+        }
+        owner.AddFailures(GetRest(_writes, other => other.WriteFailures), GetRest(_reads, other => other.ReadFailures));
+        if (!requests.Measured.IsEmpty)
+        {
+            var (before, total) = (_counted, _counted = requests.Total);
+            owner.AddFailedRequests(
+                Math.Max(0, total.Writes.Since(before.Writes).Failed),
+                Math.Max(0, total.Reads.Since(before.Reads).Failed)
+            );
+        }
+
+        // Returns the part of the last failure that no other incident has.
+        TimeRange? GetRest(ClientHealth clients, Func<IncidentRecord, ImmutableArray<TimeRange>> getFailures)
+        {
+            var others = _open.Where(open => open != owner).SelectMany(open => getFailures(open.Record));
+            var taken = others.Select(range => range.To).Append(_closedUntil).Max();
+            return clients.Failure is { } last && now - last.To < SettleTime && last.To > taken
+                ? last with
+                {
+                    From = last.From > taken ? last.From : taken,
+                }
+                : null;
         }
     }
 
@@ -185,7 +249,10 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     private OpenIncident? Join(Incident next, ClusterAnalysis analysis, DateTimeOffset now) =>
         _open.FindLast(open =>
             FaultAreas.IsSymptom(next.Cause) || FaultAreas.IsSymptom(open.Record.Cause)
-                ? open.Record.Impact <= Impact.ClientsSoon && (open.IsUrgent || now - open.ChangedAt < SettleTime)
+                ? open.Record.Impact <= Impact.ClientsSoon
+                    && FaultAreas.CanFailClients(next.Cause)
+                    && now - open.CouldFailClientsAt < SettleTime
+                    && (open.IsUrgent || now - open.ChangedAt < SettleTime)
                 : now - open.QuietSince < SettleTime
                     && FaultAreas.Find(next.Cause) == FaultAreas.Find(open.Record.Cause)
                     && !analysis.FoundIncidents.Any(found => open.Record.Causes.Contains(found.Cause))
@@ -195,6 +262,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     {
         var open = OpenIncident.Create(cluster, first, snapshot.ToWallClock(first.Since));
         open.ChangedAt = now;
+        open.CouldFailClientsAt = FaultAreas.CanFailClients(first.Cause) ? now : null;
         if (_gap is { } gap && now - gap.To < SettleTime)
         {
             open.AddUnobserved(gap);
@@ -211,6 +279,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         {
             open.AddUnobserved(_gap);
             open.QuietSince = now;
+            open.CouldFailClientsAt = isBridged && open.Record.Causes.Any(FaultAreas.CanFailClients) ? now : null;
             open.ChangedAt = isBridged ? now : now - SettleTime;
         }
         if (!isBridged)
@@ -225,6 +294,8 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         foreach (var open in _open.FindAll(isOver))
         {
             _open.Remove(open);
+            var failures = open.Record.WriteFailures.Concat(open.Record.ReadFailures);
+            _closedUntil = failures.Select(range => range.To).Append(_closedUntil).Max();
             finish(open.Finish());
         }
     }

@@ -15,6 +15,9 @@ internal sealed class OpenIncident(IncidentRecord record)
     private ImmutableArray<Incident> _present = [];
     private ulong _lastEvent;
 
+    /// <summary>The share and the extent that the title states; null for a title from before a restart.</summary>
+    private (int Percent, int Extent)? _titled;
+
     public IncidentRecord Record { get; private set; } = record;
 
     /// <summary>When one of the incident's causes last began, ended or changed its impact.</summary>
@@ -29,6 +32,12 @@ internal sealed class OpenIncident(IncidentRecord record)
 
     /// <summary>When the outage ended; null while it lasts, or if the incident is not an outage.</summary>
     public DateTimeOffset? OutageEndedAt { get; private set; }
+
+    /// <summary>When a cause that can fail clients was last present; null if none was.</summary>
+    public DateTimeOffset? CouldFailClientsAt { get; set; }
+
+    /// <summary>When failing clients were last attributed to a cause of this incident.</summary>
+    public DateTimeOffset? BlamedAt { get; private set; }
 
     public bool IsUrgent => _present.Any(incident => incident.IsUrgent);
 
@@ -63,26 +72,19 @@ internal sealed class OpenIncident(IncidentRecord record)
     /// <param name="present">The incident's currently detected causes, worst first.</param>
     public void Update(ImmutableArray<Incident> present, DateTimeOffset now)
     {
-        var changed = present.RemoveAll(incident =>
-            _present.Any(known => known.Title == incident.Title && known.Subjects.SequenceEqual(incident.Subjects))
-        );
+        var changed = present.RemoveAll(incident => _present.Any(known => IsSameExceptForTheShare(known, incident)));
         if (!changed.IsEmpty || present.Length != _present.Length)
         {
             ChangedAt = now;
         }
+        CouldFailClientsAt = present.Any(one => FaultAreas.CanFailClients(one.Cause)) ? now : CouldFailClientsAt;
+        BlamedAt = present.Any(incident => incident.FailsClients) ? now : BlamedAt;
+        foreach (var incident in present.Where(incident => !incident.IsRecovery))
+        {
+            UseTitleIfWorse(incident);
+        }
         foreach (var incident in changed)
         {
-            var isUnexplained = Record.Cause is "cause_unknown" or "clients_hurt" && incident.Fault is not null;
-            if (!incident.IsRecovery && (incident.Impact < Record.Impact || isUnexplained))
-            {
-                Record = Record with
-                {
-                    Cause = incident.Cause,
-                    Title = incident.Title,
-                    Headline = incident.Headline,
-                    Fault = $"{incident.Fault ?? incident.Headline}",
-                };
-            }
             Record = Record with
             {
                 Impact = incident.Impact < Record.Impact ? incident.Impact : Record.Impact,
@@ -116,6 +118,10 @@ internal sealed class OpenIncident(IncidentRecord record)
                     : change.Subject.Length > 0 ? $"{change.Subject}: "
                     : "";
                 Add(at, $"{subject}{change.Text}");
+                if (change is { Kind: ClusterChange.Disk, Bad: true } && FaultAreas.IsAboutDisks(Record.Cause))
+                {
+                    Record = Record with { Subjects = [.. Record.Subjects.Union([subject.TrimEnd()]).Take(MaxItems)] };
+                }
             }
         }
     }
@@ -164,6 +170,31 @@ internal sealed class OpenIncident(IncidentRecord record)
         (_present, IsUnconfirmed) = ([], true);
     }
 
+    private static bool IsSameExceptForTheShare(Incident first, Incident second) =>
+        (first.Impact, $"{first.Fault ?? first.Headline}") == (second.Impact, $"{second.Fault ?? second.Headline}")
+        && first.Subjects.SequenceEqual(second.Subjects);
+
+    /// <summary>The first reading of an outage is partly from before it, and a fault can spread.</summary>
+    private void UseTitleIfWorse(Incident incident)
+    {
+        var size = (Percent: incident.FailedPercent ?? 0, incident.Extent);
+        var isExplained = Record.Cause is "cause_unknown" or "clients_hurt" && incident.Cause != Record.Cause;
+        var isLarger =
+            (incident.Cause, incident.Impact) == (Record.Cause, Record.Impact) && size.CompareTo(_titled ??= size) > 0;
+        if (incident.Impact < Record.Impact || (isExplained && incident.Fault is not null) || isLarger)
+        {
+            _titled = size;
+            Record = Record with
+            {
+                Cause = incident.Cause,
+                Title = incident.Title,
+                Headline = incident.Headline,
+                Fault = $"{incident.Fault ?? incident.Headline}",
+                Impact = incident.Impact < Record.Impact ? incident.Impact : Record.Impact,
+            };
+        }
+    }
+
     private ImmutableArray<TimeRange> Merge(ImmutableArray<TimeRange> ranges, TimeRange? range)
     {
         if (range is null)
@@ -171,11 +202,7 @@ internal sealed class OpenIncident(IncidentRecord record)
             return ranges;
         }
         ExtendTo(range);
-        return Append(
-            ranges.RemoveAll(known => (known.From - range.From).Duration() < TimeSpan.FromSeconds(1)),
-            range,
-            MaxItems
-        );
+        return Append(ranges.RemoveAll(known => known.From > range.From - TimeSpan.FromSeconds(1)), range, MaxItems);
     }
 
     private void ExtendTo(TimeRange range)

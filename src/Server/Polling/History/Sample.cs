@@ -41,6 +41,8 @@ internal readonly record struct Sample
 
     public long? UsedBytes => _known.Used ? _usedBytes : null;
 
+    public bool KnowsTheSameAs(Sample other) => _known == other._known;
+
     public static Sample FromAnalysis(ClusterAnalysis analysis)
     {
         var space = analysis.Raft.Leader?.Reading?.Blobnodes;

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Polling.History;
 
@@ -12,6 +13,12 @@ internal static class IncidentView
         var url = $"?incident={incident.Id}&cluster={Uri.EscapeDataString(incident.Cluster)}";
         return Tag.Link(url, incident.Headline);
     }
+
+    /// <summary>The title states the worst impact, which may have lasted for only a part of the incident.</summary>
+    public static Markup? DescribeFailedWrites(IncidentRecord incident) =>
+        incident.GetWritesFailedFor() is { } time
+            ? Markup.Join([" ", UiMessages.WritesFailedFor(DurationText.FormatRough(time))])
+            : null;
 
     /// <summary>Renders an incident without its alerts, for the runbook page.</summary>
     public static Markup RenderAlone(ClusterStatus status, Incident incident) =>

@@ -14,7 +14,7 @@ internal static class ListView
             _ => UiMessages.Healthy,
         };
 
-    /// <summary>Returns the page title, such as "2 of 40 clusters not healthy".</summary>
+    /// <summary>Returns the page title, such as "2 of 40 clusters need a look".</summary>
     public static Message Title(ImmutableArray<ClusterStatus> clusters)
     {
         if (clusters.IsEmpty)

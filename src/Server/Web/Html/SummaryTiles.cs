@@ -30,8 +30,8 @@ internal static class SummaryTiles
         var reads = analysis.Snapshot.LinearizableReadUp;
         var quorum = HtmlText.OrUnknown(reads, ok => ok ? Message.ForState("ok") : UiMessages.Failing);
         return Markup.Join([
-            Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Writes),
-            analysis.Clients.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
+            Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Latest.Writes),
+            analysis.Clients.Latest.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
             Requests(analysis.Clients.Requests),
             Leader(analysis.Raft.DescribeLeader()),
             Tile(UiMessages.MembersUp, UiMessages.PartOf(up, members), null, up < members),
@@ -184,7 +184,7 @@ internal static class SummaryTiles
         var requests = new RequestsDocument(measured);
         return Tile(
             UiMessages.FailedRequests,
-            requests.FormatFailures() ?? "–",
+            requests.FormatFailures() ?? Message.Verbatim("–"),
             requests.Describe(),
             measured.Get(AccessState.Failing).Concat(measured.Get(AccessState.Down)).Any()
         );

@@ -7,7 +7,7 @@ internal static class AlertGrid
 {
     public static ReportTable Create(IEnumerable<AlertDocument> alerts, string? at) =>
         new TableBuilder<AlertDocument>(at is null ? [] : alerts.OrderBy(alert => alert.FiresAt is not null))
-            .Add("ALERT", alert => alert.Name)
+            .Add("ALERT", alert => $"{alert.Name} {alert.Labels.FirstOrDefault(IsTicketName)?.Value}".TrimEnd())
             .Add("STATE", alert => new(alert.State, alert.FiresAt is null ? TextStyle.Page : TextStyle.Ticket))
             .Add("ACTIVE SINCE", alert => new("") { Time = Parse(alert.Since) })
             .Add(
@@ -27,7 +27,9 @@ internal static class AlertGrid
         );
 
     private static bool IsAboutSubject(LabelDocument label) =>
-        label.Name is not ("alertname" or "cluster" or "cubefs_cluster" or "condition" or "severity");
+        label.Name is not ("alertname" or "cluster" or "cubefs_cluster" or "condition" or "severity" or "ticket");
+
+    private static bool IsTicketName(LabelDocument label) => label.Name == "ticket";
 
     private static string Format(IEnumerable<LabelDocument> labels) =>
         string.Join(' ', labels.Select(label => $"{label.Name}={label.Value}"));

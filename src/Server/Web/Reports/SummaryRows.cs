@@ -22,18 +22,21 @@ internal static class SummaryRows
     {
         var snapshot = analysis.Snapshot;
         var isBlind = !snapshot.Members.Any(member => member.Up);
-        if (analysis.Clients.Writes is not null || !isBlind)
+        if (analysis.Clients.Latest.Writes is not null || !isBlind)
         {
-            yield return ("writes", analysis.Clients.Writes is { } writes ? Describe(writes, snapshot) : NotKnown);
+            yield return (
+                "writes",
+                analysis.Clients.Latest.Writes is { } writes ? Describe(writes, snapshot) : NotKnown
+            );
         }
-        if (analysis.Clients.Reads is { } reads)
+        if (analysis.Clients.Latest.Reads is { } reads)
         {
             yield return ("reads", Describe(reads, snapshot));
         }
         var requests = new RequestsDocument(analysis.Clients.Requests);
         yield return (
             "requests",
-            $"{(requests.FormatFailures() is { } share ? $"{share} fail, of " : "")}{requests.Describe()}"
+            $"{(requests.FormatFailures() is { } share ? $"{share} fail; " : "")}{requests.Describe()}"
         );
         if (!isBlind)
         {

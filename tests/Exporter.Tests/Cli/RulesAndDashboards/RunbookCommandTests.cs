@@ -47,6 +47,14 @@ public sealed class RunbookCommandTests
         );
 
     [Fact]
+    public void TheRunbookOfAllTicketsSaysHowToFindTheName() =>
+        Assert.Contains(
+            "label ticket",
+            CommandOutput.Run("runbook", "ClustermgrTicket").Output,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void UnknownAlertNameFailsAndSuggestsTheClosestName() =>
         Assert.Equal(
             (ExitCodes.Undetermined, "", "there is no alert \"NoLeadr\"; did you mean \"NoLeader\"?\n"),

@@ -1,0 +1,54 @@
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Formatting;
+
+namespace Clustermgr.Analysis.Incidents;
+
+/// <summary>Adjusts the incidents to the newest reading of requests. Pages need an incident for as long as the window
+/// of requests has failures, but people need what is the case now.</summary>
+internal static class RequestIncidents
+{
+    public static ImmutableArray<Incident> Adjust(ConditionAnalysis analysis, ImmutableArray<Incident> found)
+    {
+        if (analysis.Clients.HaveRecovered)
+        {
+            return found.RemoveAll(RestsOnRequests);
+        }
+        // A cause that has just ended still explains the reading in which it did.
+        if (
+            found.FirstOrDefault(incident => incident.FailsClients) is not { FailedPercent: not null } successor
+            || analysis.Memory.Leading is not ({ FailedPercent: not null, Fault: { } fault } past, var confirmedAt)
+            || analysis.Clients.Requests.Window.Samples is not [.., var newest]
+            || newest.At - newest.Length > confirmedAt
+            || RestsOnRequests(past)
+            || !(RestsOnRequests(successor) || Causes.GetRank(past.Cause) < Causes.GetRank(successor.Cause))
+            || found.Any(incident => incident.Cause == past.Cause)
+        )
+        {
+            return found;
+        }
+        var (_, impact) = IncidentFinder.DescribeImpact(analysis.Clients.Latest.Writes, analysis.Clients.Latest.Reads);
+        var ended = new Incident(
+            past.Cause,
+            past.Subjects,
+            successor.Impact,
+            Titles.Create(impact, fault),
+            [RemediationStep.Wait(Messages.WaitForClients)],
+            Never: null,
+            past.FixedWhen,
+            past.Since
+        )
+        {
+            Fault = fault,
+            FailsClients = true,
+            FailedPercent = successor.FailedPercent,
+            Explains = past.Explains,
+            IsCarriedOver = true,
+        };
+        return [ended, .. IncidentFinder.Find(analysis, blames: false).RemoveAll(RestsOnRequests)];
+
+        bool RestsOnRequests(Incident incident) =>
+            incident.Cause == "access_fails"
+                ? !analysis.Clients.Requests.IsAnyDead
+                : FaultAreas.IsSymptom(incident.Cause) && !incident.IsRecovery;
+    }
+}
