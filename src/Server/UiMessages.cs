@@ -246,6 +246,8 @@ internal static class UiMessages
 
     public static Message RecoveredStillFiring(Message alerts) => Of($"recovered, {alerts} still firing");
 
+    public static Message RequestsHaveFailed => Of($"requests succeed now, but have failed in the last minutes");
+
     public static Message FaultSuspected => Of($"no incident yet, but a fault is suspected");
 
     public static Message TestPageIsOpen => Of($"no incident, but a test page is open");

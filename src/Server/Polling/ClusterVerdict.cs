@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
@@ -50,6 +51,11 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         if (status.Alerts is [_, ..] && status.Alerts.All(alert => alert.IsTestPage))
         {
             return UiMessages.TestPageIsOpen;
+        }
+        var diagnosis = status.Analysis.Diagnosis;
+        if (diagnosis.Holds(ConditionKind.WriteRequestsFail) || diagnosis.Holds(ConditionKind.ReadRequestsFail))
+        {
+            return UiMessages.RequestsHaveFailed;
         }
         var (pages, pendingPages, tickets, pendingTickets) = status.Counts;
         var (firing, pending) = (Count(pages, tickets), Count(pendingPages, pendingTickets));

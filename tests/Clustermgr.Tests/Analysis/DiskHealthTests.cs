@@ -126,7 +126,7 @@ public sealed class DiskHealthTests
     public void DiskIsMeasuredBesidePeersOfItsSize(string situation, DiskHealth health, double? own, double? peers)
     {
         var analysis = Analyze(situation);
-        var first = analysis.Snapshot.HostChunks!.GetDisks(FirstHost)[0];
+        var first = analysis.Snapshot.HostChunks!.GetDisks(FirstHost)[0] with { Id = 1 };
 
         Assert.Equal(new(health, own, peers, BadShards: 0), analysis.Storage.Health.Measure(FirstHost, first));
     }

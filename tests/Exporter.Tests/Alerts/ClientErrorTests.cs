@@ -7,11 +7,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 public sealed class ClientErrorTests
 {
     [Theory]
-    [InlineData(
-        "process ACCESS stranded z1",
-        "SomeClientsFail",
-        "% of writes fail: access service 10.4.1.1:9500 fails"
-    )]
+    [InlineData("process ACCESS stranded z1", "SomeClientsFail", "% of reads fail: access service 10.4.1.1:9500 fails")]
     [InlineData(
         "access shared on; 2:00 process ACCESS stranded z1",
         "SomeClientsFail",

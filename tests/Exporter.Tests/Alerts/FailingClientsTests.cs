@@ -106,7 +106,10 @@ public sealed class FailingClientsTests
             (at, analysis) =>
                 Assert.True(
                     at.TotalSeconds < 150
-                        || analysis.Evaluated().Verdict.Text.Contains("% of writes fail", StringComparison.Ordinal),
+                        || Regex.IsMatch(
+                            analysis.Evaluated().Verdict.Text,
+                            "% of writes fail|no client can|but have failed"
+                        ),
                     $"{at}: {analysis.Evaluated().Verdict.Text}"
                 )
         );

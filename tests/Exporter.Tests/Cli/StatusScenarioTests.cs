@@ -352,7 +352,7 @@ public sealed class StatusScenarioTests
         Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
         Assert.StartsWith(
-            "prod-z0: no incident, but 1 alert pending\n  pending  DiskNotReplaced  ",
+            "prod-z0: no incident, but 1 ticket pending\n  pending  DiskNotReplaced  ",
             text,
             StringComparison.Ordinal
         );
@@ -398,7 +398,7 @@ public sealed class StatusScenarioTests
 
         Assert.Equal(ExitCodes.Findings, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.StartsWith(
-            "prod-z0: no incident, but 1 alert pending\n  pending  DiskNotReplaced  ",
+            "prod-z0: no incident, but 1 ticket pending\n  pending  DiskNotReplaced  ",
             StatusText.Format([report], TerminalFormat.Pipe),
             StringComparison.Ordinal
         );

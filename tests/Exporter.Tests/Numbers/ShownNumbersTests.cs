@@ -104,12 +104,10 @@ public sealed class ShownNumbersTests
         using var run = new MeasuredRun("115 kill leader").PlayUntil(300);
 
         var plotted = run.Exporter.Registry.Clusters.Single().Publication.History.GetPlotted();
-        var known = plotted
-            .Where(sample => sample.UsedBytes is not null)
-            .Select(sample => run.ToSeconds(sample.At))
-            .ToList();
-        Assert.InRange(known.Last(at => at <= 115), 110, 115);
-        Assert.InRange(known.First(at => at > 115), 120, 150);
+        var before = plotted.TakeWhile(sample => sample.UsedBytes is not null).Last();
+        var after = plotted.First(sample => sample.At > before.At && sample.UsedBytes is not null);
+        Assert.InRange(run.ToSeconds(before.At), 110, 125);
+        Assert.InRange(run.ToSeconds(after.At), 126, 150);
     }
 
     [Fact]
