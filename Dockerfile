@@ -3,7 +3,7 @@
 # arm64, build on x64 with linux-arm64 and the tools listed in docs/deploy-reference.md.
 FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:10.0.401 AS build
 WORKDIR /source
-RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends clang zlib1g-dev
+RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends clang tzdata zlib1g-dev
 COPY . .
 RUN dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter
 # Older deployments start the program from /opt, so keep a link there.
@@ -13,6 +13,8 @@ RUN mkdir -p artifacts/opt artifacts/var-lib/clustermgr-exporter && ln -sf /usr/
 FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
 COPY --from=build /source/artifacts/clustermgr-exporter/clustermgr-exporter /usr/bin/clustermgr-exporter
 COPY --from=build /source/artifacts/opt /opt/clustermgr-exporter
+# test-page needs the time zones of Alertmanager's time intervals.
+COPY --from=build /usr/share/zoneinfo /usr/share/zoneinfo
 # A new volume takes the owner of the directory that it is mounted on.
 COPY --from=build --chown=1654:1654 /source/artifacts/var-lib /var/lib
 # Use a numeric ID, because Kubernetes' runAsNonRoot cannot check a user name.

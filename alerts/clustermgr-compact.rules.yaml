@@ -7,8 +7,9 @@
 # Some rule engines overwrite the label cluster with an external label. So alerts repeat the name in cubefs_cluster, and
 # recorded series have only that label. `rules --set` changes the numbers that are marked as thresholds.
 groups:
-# Each page is a vote of the exporters that were scraped in the last 70 s, in which 0 overrules 1. While nobody votes,
-# the last recorded vote stands. The texts come from the exporter, or else are fixed.
+# Each page is a vote of the exporters that were scraped in the last 70 s, in which 0 overrules 1. Samples can
+# arrive late, so without such a vote an older 1 counts, and also an older 0 if all samples of the cluster are late.
+# While nobody votes, the last recorded vote stands. The texts come from the exporter, or else are fixed.
 #
 # Review only the first alert. The others of this group are generated copies that differ in their name. TestPage is
 # also held for less time, so that it ends if the exporter stops.
@@ -20,6 +21,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="quorum_down"} and last_over_time(clustermgr_page{page="quorum_down"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="quorum_down"} == 1
+          or clustermgr_page{page="quorum_down"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="quorum_down"}[15m])),
@@ -72,13 +75,16 @@ groups:
           $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}
         {{- with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}
           {{- . | sortByLabel "title" | first | label "command" }}{{ else }}status{{ end }}
-        {{ with $calls }}{{ . | first | label "flags" }}{{ else }}--cluster={{ $labels.cluster }}{{ end }}'
+        {{ with $calls }}{{ . | first | label "flags" }}{{ else }}--cluster=
+        {{- $labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" }}{{ end }}'
 
   - alert: ClustermgrDataAtRisk
     expr: |
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="data_at_risk"} and last_over_time(clustermgr_page{page="data_at_risk"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="data_at_risk"} == 1
+          or clustermgr_page{page="data_at_risk"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="data_at_risk"}[15m])),
@@ -92,6 +98,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="all_clients_fail"} and last_over_time(clustermgr_page{page="all_clients_fail"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="all_clients_fail"} == 1
+          or clustermgr_page{page="all_clients_fail"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="all_clients_fail"}[15m])),
@@ -105,6 +113,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="some_clients_fail"} and last_over_time(clustermgr_page{page="some_clients_fail"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="some_clients_fail"} == 1
+          or clustermgr_page{page="some_clients_fail"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="some_clients_fail"}[15m])),
@@ -118,6 +128,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="member_fault"} and last_over_time(clustermgr_page{page="member_fault"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="member_fault"} == 1
+          or clustermgr_page{page="member_fault"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="member_fault"}[15m])),
@@ -131,6 +143,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="hosts_down"} and last_over_time(clustermgr_page{page="hosts_down"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="hosts_down"} == 1
+          or clustermgr_page{page="hosts_down"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="hosts_down"}[15m])),
@@ -144,6 +158,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="out_of_space"} and last_over_time(clustermgr_page{page="out_of_space"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="out_of_space"} == 1
+          or clustermgr_page{page="out_of_space"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="out_of_space"}[15m])),
@@ -157,6 +173,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="disk_hung"} and last_over_time(clustermgr_page{page="disk_hung"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="disk_hung"} == 1
+          or clustermgr_page{page="disk_hung"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_hung"}[15m])),
@@ -170,6 +188,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="disk_broken"} and last_over_time(clustermgr_page{page="disk_broken"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="disk_broken"} == 1
+          or clustermgr_page{page="disk_broken"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_broken"}[15m])),
@@ -183,6 +203,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="repair_blocked"} and last_over_time(clustermgr_page{page="repair_blocked"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="repair_blocked"} == 1
+          or clustermgr_page{page="repair_blocked"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="repair_blocked"}[15m])),
@@ -196,6 +218,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="monitoring_blind"} and last_over_time(clustermgr_page{page="monitoring_blind"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="monitoring_blind"} == 1
+          or clustermgr_page{page="monitoring_blind"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="monitoring_blind"}[15m])),
@@ -209,6 +233,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="test_page"} and last_over_time(clustermgr_page{page="test_page"}[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="test_page"} == 1
+          or clustermgr_page{page="test_page"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="test_page"}[2m])),
@@ -223,7 +249,9 @@ groups:
     expr: |
       min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(
         # Exporters vote on a page that is firing, or was recorded as open.
-        last_over_time(clustermgr_page[70s]) and on (cluster, page, subject) label_replace(
+        (last_over_time(clustermgr_page[70s])
+          or clustermgr_page unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        and on (cluster, page, subject) label_replace(
           max by (cubefs_cluster, page, subject) (
             last_over_time(ALERTS{page!=""}[2m]) or last_over_time(cubefs_cluster_page:clustermgr_page:min[1h]) == 1),
           "cluster", "$1", "cubefs_cluster", "(.+)"),
@@ -232,7 +260,8 @@ groups:
       or 0 * min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
         label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
           last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1, "cluster", "$1", "cubefs_cluster", "(.+)")
-        and on (cluster, exported_cluster, page) last_over_time(clustermgr_page{subject=""}[70s]) == 0)
+        and on (cluster, exported_cluster, page) (last_over_time(clustermgr_page{subject=""}[70s])
+          or clustermgr_page{subject=""} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s])) == 0)
       # Its cluster was retired, removed or simulated, and is no longer scraped: it ends.
       or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
         last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)
@@ -427,7 +456,7 @@ groups:
         (query "clustermgr:url or on () vector(0)" | first | label "url") }}/runbooks.md#clustermgrnameclash'
       dashboard_url: *dashboard
       summary: 'two different clusters have the name {{ $labels.cluster }}'
-      description: 'The healthy cluster hides the outages of the other.
+      description: 'Two clusters have the name {{ $labels.cluster }}, so the healthy one hides the outages of the other.
         Give each cluster its own name in the configuration of its exporters.'
 
 - name: clustermgr-tickets
@@ -463,7 +492,7 @@ groups:
       dashboard_url: &exporter_page '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-exporter{{ else }}{{
         with query "clustermgr:url == 1" }}{{ . | first | label "url" }}/{{ end }}{{ end }}'
       summary: 'an exporter refused its new configuration'
-      description: 'The previous configuration is still in effect.
+      description: 'An exporter refused its new configuration, so the previous one is still in effect.
         The log and --config.check show every error with its line.'
 
   - alert: ClustermgrExporterImpaired
@@ -532,6 +561,7 @@ groups:
         or last_over_time(clustermgr_raft_peer_match_index{exported_host!=""}[3m])
         or last_over_time(clustermgr_raft_peer_match_index{exported_peer!=""}[3m])
       )
+      or count by (cluster) (count by (cluster, page, subject, host, disk_id) (last_over_time(clustermgr_up[3m]))) > 1
     for: 5m
     labels: { severity: warning, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
@@ -539,5 +569,10 @@ groups:
         (query "clustermgr:url or on () vector(0)" | first | label "url") }}/runbooks.md#clustermgrlabelclash'
       dashboard_url: *exporter_page
       summary: 'the scrape configuration renames labels of {{ $labels.cluster }}'
-      description: 'Target labels replace those of the exporter, so alert texts, routes and dashboards are wrong.
-        Set honor_labels: true (honorLabels in a ServiceMonitor).'
+      description: '{{ with printf "max by (page, subject, host, disk_id) (clustermgr_up{cluster=%q}
+          unless clustermgr_up{page=\"\",subject=\"\",host=\"\",disk_id=\"\"}) unless on ()
+          clustermgr_raft_peer_match_index{exported_host!=\"\"}" $labels.cluster | query }}Your scrapers add the label
+        {{- with first . }}{{ range $name, $value := .Labels }} {{ $name }}{{ end }}{{ end }}, so exporters cannot
+        overrule each other, and pages can be false. Give that label another name.
+        {{- else }}Target labels replace those of the exporter, so alert texts, routes and dashboards are wrong.
+        Set honor_labels: true (honorLabels in a ServiceMonitor).{{ end }}'

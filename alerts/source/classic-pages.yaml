@@ -379,7 +379,7 @@ groups:
     labels: { severity: page }
     annotations:
       <<: *condition
-      command: &volumes '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} status {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }} --volumes'
+      command: &volumes '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} status {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }} --volumes'
 
   - alert: ClustermgrSchedulerLeaderDown
     expr: cluster:clustermgr_condition:best{condition="scheduler_leader_down"} == 1
@@ -395,7 +395,7 @@ groups:
     labels: { severity: page }
     annotations:
       <<: *condition
-      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task enable {{ $labels.task }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task enable {{ $labels.task }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
   # Silent while the repair still moves units, which proves that they have a target.
   - alert: ClustermgrRepairHasNoTarget
@@ -407,7 +407,7 @@ groups:
     labels: { severity: page }
     annotations:
       <<: *condition
-      command: &command '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ with printf "clustermgr_condition_command_info{cluster=%q,exported_cluster=%q,condition=%q,idc=%q}" $labels.cluster $labels.exported_cluster $labels.condition $labels.idc | query }}{{ . | sortByLabel "text" | first | label "text" }}{{ else }}disk list {{ if match "^[A-Za-z0-9_.-]+$" $labels.idc }}--idc={{ $labels.idc }}{{ else }}--state=broken{{ end }}{{ end }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: &command '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ with printf "clustermgr_condition_command_info{cluster=%q,exported_cluster=%q,condition=%q,idc=%q}" $labels.cluster $labels.exported_cluster $labels.condition $labels.idc | query }}{{ . | sortByLabel "text" | first | label "text" }}{{ else }}disk list {{ if match "^[A-Za-z0-9_.-]+$" $labels.idc }}--idc={{ $labels.idc }}{{ else }}--state=broken{{ end }}{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
   # One alert for each disk. If you add a `for`, it fires for a disk that is not repaired by then. Older exporters have no
   # command series and no pages. Their alert outlasts an upgrade, until the new exporter has measured the disks.
@@ -423,7 +423,7 @@ groups:
       <<: *condition
       summary: *page_title
       description: *page_advice
-      command: &page_command '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster $labels.exported_cluster $labels.page $labels.subject }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "command" }}{{ else }}status{{ end }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: &page_command '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}" $labels.cluster $labels.exported_cluster $labels.page $labels.subject }}{{ with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | sortByLabel "title" | first | label "command" }}{{ else }}status{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
   - alert: ClustermgrDiskHung
     expr: |
@@ -479,7 +479,7 @@ groups:
       runbook_url: *runbook
       dashboard_url: *dashboard
       summary: 'disks are broken or expired in several IDCs of {{ $labels.cluster }} at once'
-      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ with printf "clustermgr_condition_command_info{cluster=%q,exported_cluster=%q,condition=~\"disk_broken|disks_silent\"}" $labels.cluster $labels.exported_cluster | query }}{{ . | sortByLabel "condition" | first | label "text" }}{{ else }}disk list --state=broken --state=silent{{ end }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ with printf "clustermgr_condition_command_info{cluster=%q,exported_cluster=%q,condition=~\"disk_broken|disks_silent\"}" $labels.cluster $labels.exported_cluster | query }}{{ . | sortByLabel "condition" | first | label "text" }}{{ else }}disk list --state=broken --state=silent{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
       description: '{{ with printf "clustermgr_condition_info{cluster=%q,exported_cluster=%q,condition=~\"disk_broken|disks_silent\"}" $labels.cluster $labels.exported_cluster | query }}{{ . | sortByLabel "text" | first | label "text" }}{{ else }}A volume that spans three IDCs survives the loss of one, not of two.{{ end }}'
 
   - alert: ClustermgrExpiredSurge
@@ -495,7 +495,7 @@ groups:
       runbook_url: *runbook
       dashboard_url: *dashboard
       summary: '{{ $value | humanizePercentage }} of the {{ $labels.node_type }} disks in {{ $labels.idc }} of {{ $labels.cluster }} send no heartbeat'
-      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ with printf "clustermgr_condition_command_info{cluster=%q,exported_cluster=%q,condition=\"disks_silent\",idc=%q}" $labels.cluster $labels.exported_cluster $labels.idc | query }}{{ . | sortByLabel "condition" | first | label "text" }}{{ else }}disk list --state=silent{{ end }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} {{ with printf "clustermgr_condition_command_info{cluster=%q,exported_cluster=%q,condition=\"disks_silent\",idc=%q}" $labels.cluster $labels.exported_cluster $labels.idc | query }}{{ . | sortByLabel "condition" | first | label "text" }}{{ else }}disk list --state=silent{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
       description: '{{ with printf "clustermgr_condition_info{cluster=%q,exported_cluster=%q,condition=\"disks_silent\",idc=%q,task=%q}" $labels.cluster $labels.exported_cluster $labels.idc $labels.node_type | query }}{{ . | sortByLabel "text" | first | label "text" }}{{ else }}Disks with an expired heartbeat count as available, and are not repaired automatically.{{ end }}'
 
   - alert: ClustermgrNoAllocatableVolumes

@@ -108,7 +108,7 @@
     labels: { severity: ticket }
     annotations:
       <<: *condition
-      command: &disk '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} disk show {{ $labels.disk_id }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: &disk '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} disk show {{ $labels.disk_id }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
   - alert: ClustermgrUnitsLeftBehind
     expr: cluster:clustermgr_condition:best{condition="units_left_behind"} == 1
@@ -124,7 +124,7 @@
     labels: { severity: ticket }
     annotations:
       <<: *condition
-      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task list {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task list {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
   - alert: ClustermgrTaskSwitchUnexpected
     expr: cluster:clustermgr_condition:best{condition="task_switch_unexpected"} == 1
@@ -132,7 +132,7 @@
     labels: { severity: ticket }
     annotations:
       <<: *condition
-      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task {{ if eq $labels.task "blob_delete" }}list{{ else }}{{ with printf "clustermgr_task_switch_expected{cluster=%q,exported_cluster=%q,task=%q} == 1" $labels.cluster $labels.exported_cluster $labels.task | query }}enable{{ else }}disable{{ end }} {{ $labels.task }}{{ end }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task {{ if eq $labels.task "blob_delete" }}list{{ else }}{{ with printf "clustermgr_task_switch_expected{cluster=%q,exported_cluster=%q,task=%q} == 1" $labels.cluster $labels.exported_cluster $labels.task | query }}enable{{ else }}disable{{ end }} {{ $labels.task }}{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
   # Deleted data cannot be recovered, so no command enables blob_delete.
   - alert: ClustermgrTaskSwitchOff
@@ -141,7 +141,7 @@
     labels: { severity: ticket }
     annotations:
       <<: *condition
-      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task {{ if eq $labels.task "blob_delete" }}list{{ else }}enable {{ $labels.task }}{{ end }} {{ or (label "flags" $call) (printf "--cluster=%s" $labels.cluster) }}'
+      command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task {{ if eq $labels.task "blob_delete" }}list{{ else }}enable {{ $labels.task }}{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
   - alert: ClustermgrWritableSpaceRunway
     expr: |
@@ -585,13 +585,14 @@
         or last_over_time(clustermgr_raft_peer_match_index{exported_host!=""}[1m])
         or last_over_time(clustermgr_raft_peer_match_index{exported_peer!=""}[1m])
       )
+      or count by (cluster) (count by (cluster, page, subject, host, disk_id, peer, idc, task) (last_over_time(clustermgr_up[1m]))) > 1
     for: 5m
     labels: { severity: ticket }
     annotations:
       runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrlabelclash'
       dashboard_url: *exporter_page
       summary: 'the scrape configuration renames labels of {{ $labels.cluster }}'
-      description: 'Target labels replace those of the exporter, so alert texts, routes and dashboards are wrong. Set honor_labels: true (honorLabels in a ServiceMonitor).'
+      description: '{{ with printf "max by (page, subject, host, disk_id, peer, idc, task) (clustermgr_up{cluster=%q} unless clustermgr_up{page=\"\",subject=\"\",host=\"\",disk_id=\"\",peer=\"\",idc=\"\",task=\"\"}) unless on () (clustermgr_raft_peer_match_index{exported_host!=\"\"} or clustermgr_raft_peer_match_index{exported_peer!=\"\"})" $labels.cluster | query }}Your scrapers add the label{{ with first . }}{{ range $name, $value := .Labels }} {{ $name }}{{ end }}{{ end }}, so exporters cannot overrule each other, and pages can be false. Give that label another name.{{ else }}Target labels replace those of the exporter, so alert texts, routes and dashboards are wrong. Set honor_labels: true (honorLabels in a ServiceMonitor).{{ end }}'
 
   # The exporters of one cluster agree on its raft peers, and none reports a growing log that is shorter than another
   # one was minutes ago. A cluster without a leader reports neither, so the last clause keeps the alert firing.

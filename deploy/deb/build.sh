@@ -67,7 +67,7 @@ Priority: optional
 Architecture: $arch
 Maintainer: clustermgr-exporter maintainers <maintainers@clustermgr-exporter.invalid>
 Depends: adduser, libc6 (>= ${glibc#GLIBC_}), libssl3 | libssl3t64, init-system-helpers (>= 1.54~)
-Recommends: ca-certificates
+Recommends: ca-certificates, tzdata
 Suggests: prometheus, prometheus-alertmanager
 Installed-Size: $(du -sk --apparent-size "$root" | cut -f1)
 Description: Prometheus exporter and alerting sidecar for CubeFS clustermgr

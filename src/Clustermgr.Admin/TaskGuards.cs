@@ -59,7 +59,7 @@ public static class TaskGuards
         key switch
         {
             "data_inspect" => "from v3.4.0 on",
-            "shard_disk_repair" or "shard_node_blob_delete" => "by master only",
+            _ when TaskSwitches.OfMasterOnly.Contains(key) => "by master only",
             _ => "",
         };
 }

@@ -46,9 +46,11 @@ public sealed class PrometheusTests
             }
             Assert.True(DisksOf(stat, "available") > 0);
         }
-        // Only OpenMetrics has the metric type "info", so this proves that the two jobs used different formats.
-        Assert.Equal("info", await TypeAsync(prometheus, "openmetrics", "clustermgr_member"));
-        Assert.Equal("gauge", await TypeAsync(prometheus, "text", "clustermgr_member_info"));
+        // Only OpenMetrics names a counter without _total, so this proves that the two jobs used different formats.
+        Assert.Equal("counter", await TypeAsync(prometheus, "openmetrics", "clustermgr_polls"));
+        Assert.Equal("counter", await TypeAsync(prometheus, "text", "clustermgr_polls_total"));
+        // The OpenTelemetry Collector names the series of a gauge after its family.
+        Assert.Equal("gauge", await TypeAsync(prometheus, "openmetrics", "clustermgr_member_info"));
 
         // Now break both clusters: kill the leader of demo-2, and break a disk of demo-1.
         var dead = await LeaderAsync(prometheus, "text", "demo-2");

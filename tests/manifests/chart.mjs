@@ -297,6 +297,14 @@ describe("rules", () => {
     assert.deepEqual([config.rules, config.rules_file], [rules, undefined]);
   });
 
+  test("with an image of 1.7, Prometheus applies that delay", () => {
+    const values = { rules: { profile: "compact", watchdog: true, set: { Ticket: { for: "1h" } } }, image: { tag: "1.7.0" } };
+    const files = exporterFiles(render(values));
+    const alerts = parse(files["clustermgr.rules.yaml"])[0].groups.flatMap((group) => group.rules);
+    assert.deepEqual(parse(files["exporter.yaml"])[0].rules, { profile: "compact" });
+    assert.equal(alerts.find((rule) => rule.alert === "ClustermgrTicket").for, "1h");
+  });
+
   test("a change that would keep the exporter from starting is rejected", () => {
     const changing = (set) => ({ rules: { profile: "compact", set } });
     assertRejected(changing({ MemberDown: { severity: "critical" } }), /all tickets have the severity/);

@@ -2,6 +2,10 @@ namespace ClustermgrExporter.RuleEngine.PromQl;
 
 internal sealed class PromQlParser(string text)
 {
+    /// <summary>Parsing and evaluating are recursive, and a stack overflow would end the process.</summary>
+    private const int MaxTokens = 4000,
+        MaxDepth = 100;
+
     private static readonly string[][] OperatorsByPrecedence =
     [
         ["or"],
@@ -12,7 +16,8 @@ internal sealed class PromQlParser(string text)
     ];
 
     private readonly List<Token> _tokens = PromQlLexer.Split(text);
-    private int _at;
+    private int _at,
+        _depth;
 
     private Token Next => _tokens[_at];
 
@@ -23,6 +28,10 @@ internal sealed class PromQlParser(string text)
     public static Expression Parse(string text)
     {
         var parser = new PromQlParser(text);
+        if (parser._tokens.Count > MaxTokens)
+        {
+            throw new FormatException($"the expression has more than {MaxTokens} words and signs");
+        }
         var expression = parser.ParseBinary(0);
         return parser.Next.Kind == TokenKind.End
             ? expression
@@ -33,7 +42,12 @@ internal sealed class PromQlParser(string text)
     {
         if (level == OperatorsByPrecedence.Length)
         {
-            return ParseUnary();
+            var operand =
+                ++_depth <= MaxDepth
+                    ? ParseUnary()
+                    : throw new FormatException($"the expression is nested more than {MaxDepth} levels deep");
+            _depth--;
+            return operand;
         }
         var left = ParseBinary(level + 1);
         while (Next.Kind is TokenKind.Symbol or TokenKind.Word && OperatorsByPrecedence[level].Contains(NextKeyword))

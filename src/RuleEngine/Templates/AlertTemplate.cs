@@ -5,6 +5,9 @@ namespace ClustermgrExporter.RuleEngine.Templates;
 /// <summary>An annotation or label template: a subset of Go templates, with the functions of Prometheus.</summary>
 internal sealed partial class AlertTemplate
 {
+    /// <summary>Parsing and rendering are recursive, and a stack overflow would end the process.</summary>
+    private const int MaxParts = 1000;
+
     /// <summary>Most rules repeat the same long templates. Sharing them saves megabytes in each sidecar.</summary>
     private static readonly ConcurrentDictionary<string, AlertTemplate> Parsed = [];
 
@@ -29,6 +32,10 @@ internal sealed partial class AlertTemplate
     {
         // After the split, even indexes hold literal text and odd indexes hold the contents of {{ }}.
         var parts = Action.Split(text);
+        if (parts.Length / 2 + text.Count(letter => letter == '(') > MaxParts)
+        {
+            throw new FormatException($"the template has more than {MaxParts} actions and parentheses");
+        }
         if (parts.Where((_, i) => i % 2 == 0).Any(part => part.Contains("{{", StringComparison.Ordinal)))
         {
             throw new FormatException("{{ is not closed");

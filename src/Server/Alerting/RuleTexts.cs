@@ -8,6 +8,8 @@ namespace ClustermgrExporter.Alerting;
 /// <summary>What the text of a rules file shows, without evaluating it.</summary>
 internal static class RuleTexts
 {
+    private const string Signature = "# Generated from the exporter's configuration. SHA-256 of the lines above: ";
+
     public static string ReadRules(this RuleProfile profile) => EmbeddedFile.Read(profile.File);
 
     /// <summary>Returns the rules that Prometheus needs for a validated configuration.</summary>
@@ -39,15 +41,25 @@ internal static class RuleTexts
     /// <summary>Works on the words of the text, so that it also recognizes a damaged file.</summary>
     public static RuleProfile? FindProfile(string text) =>
         RuleProfile.Recognize([
-            .. Regex.Matches(text, """(?m)^[^#\n]*\balert"?: *["']?(\w+)""").Select(alert => alert.Groups[1].Value),
+            .. Regex
+                .Matches(text.ReplaceLineEndings("\n"), """(?m)^[^#\n]*\balert"?: *["']?(\w+)""")
+                .Select(alert => alert.Groups[1].Value),
         ]);
 
-    /// <summary>Whether this or an earlier release has shipped exactly this file.</summary>
-    public static bool IsShipped(string text)
+    /// <summary>Marks rules that follow from the configuration alone, so that no copy of them needs to be kept.
+    /// </summary>
+    public static string Sign(string text) => IsGenerated(text) ? text : $"{text}{Signature}{GetDigest(text)}\n";
+
+    /// <summary>Whether a release has shipped exactly this file, or it is signed and has not been edited since.
+    /// </summary>
+    public static bool IsGenerated(string text)
     {
         text = text.ReplaceLineEndings("\n").TrimEnd() + "\n";
-        var digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
         return text == FindProfile(text)?.ReadRules()
-            || EmbeddedFile.Read("released-rules.txt").Contains(digest, StringComparison.Ordinal);
+            || EmbeddedFile.Read("released-rules.txt").Contains(GetDigest(text), StringComparison.Ordinal)
+            || (text.Split(Signature) is [var rules, var digest] && digest == $"{GetDigest(rules)}\n");
     }
+
+    private static string GetDigest(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

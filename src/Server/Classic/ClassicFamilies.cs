@@ -16,8 +16,7 @@ internal static class ClassicFamilies
                 "clustermgr_condition_command_info",
                 "cluster condition idc text",
                 "The command that the classic alert rules suggest for a condition. Add --cluster to run it.",
-                "Absent if no command would help.",
-                MetricType.Gauge
+                "Absent if no command would help."
             ),
             (lines, scraped) =>
             {

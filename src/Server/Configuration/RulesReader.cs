@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Configuration;
 
 internal static class RulesReader
 {
-    private const int MaxBytes = 4 << 20;
+    public const int MaxBytes = 4 << 20;
 
     public static RulesFile? Read(string path, string folder, out string error)
     {

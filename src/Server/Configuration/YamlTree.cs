@@ -8,13 +8,21 @@ namespace ClustermgrExporter.Configuration;
 /// duplicate key, expands alias bombs and overflows the stack on deep nesting.</summary>
 internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAliases)
 {
+    /// <summary>What all aliases of a file may add to it. Whoever reads the tree visits an alias like a copy.</summary>
+    private const int MaxAliasedNodes = 100_000,
+        MaxAliasedText = 4 << 20;
+
     /// <summary>The files of other programs can be deep: each nested route of Alertmanager takes two levels.</summary>
     private readonly int _maxLevels = hasAliases ? 128 : 16;
 
     private readonly Parser _parser = new(new StringReader(text));
 
     /// <summary>The nodes by anchor name; null if anchors are not allowed in this file.</summary>
-    private readonly Dictionary<AnchorName, YamlNode>? _anchored = hasAliases ? [] : null;
+    private readonly Dictionary<AnchorName, (YamlNode Node, Size Size)>? _anchored = hasAliases ? [] : null;
+
+    /// <summary>The document so far with its aliases written out, and the part of it that they make up.</summary>
+    private Size _whole,
+        _aliased;
 
     /// <summary>Parses a document and returns its root, or reports an error and returns null.</summary>
     /// <param name="mayBeEmpty">Whether an empty document yields a null node instead of an error.</param>
@@ -103,10 +111,15 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         {
             throw new YamlException(start.Start, start.End, YamlSyntax.TooDeep);
         }
-        if (start is AnchorAlias alias && _anchored?.GetValueOrDefault(alias.Value) is { } known)
+        if (start is AnchorAlias alias && _anchored?.GetValueOrDefault(alias.Value) is ({ } known, var size))
         {
-            return known;
+            (_whole, _aliased) = (_whole.Add(size), _aliased.Add(size));
+            return _aliased is { Nodes: <= MaxAliasedNodes, Text: <= MaxAliasedText }
+                ? known
+                : throw new YamlException(start.Start, start.End, YamlSyntax.TooManyAliases);
         }
+        var before = _whole;
+        _whole = _whole.Add(new(1, (start as Scalar)?.Value.Length ?? 0));
         var node = start switch
         {
             Scalar scalar => new YamlNode(YamlKind.Text, line, scalar.Value, scalar.Style == ScalarStyle.Plain),
@@ -116,7 +129,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         };
         if (_anchored is not null && start is NodeEvent { Anchor: { IsEmpty: false } anchor, Tag.IsEmpty: true })
         {
-            _anchored[anchor] = node;
+            _anchored[anchor] = (node, new(_whole.Nodes - before.Nodes, _whole.Text - before.Text));
             return node;
         }
         if (Validate(start) is not { } error)
@@ -175,18 +188,25 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         };
 
     private static int GetLine(ParsingEvent parsed) => (int)parsed.Start.Line;
+
+    private readonly record struct Size(int Nodes, int Text)
+    {
+        public Size Add(Size other) => new(Nodes + other.Nodes, Text + other.Text);
+    }
 }
 
 internal static partial class YamlSyntax
 {
     public const string TooDeep = "nested too deeply; no setting is deeper than four levels";
 
+    public const string TooManyAliases = "the aliases stand for more than 100,000 values or 4 MiB; use fewer";
+
     public static (int Line, string Message) Describe(YamlException e, string text)
     {
         var line = Math.Max(1, (int)e.Start.Line);
-        if (e.Message == TooDeep)
+        if (e.Message is TooDeep or TooManyAliases)
         {
-            return (line, TooDeep);
+            return (line, e.Message);
         }
         // The parser may report a tab on an earlier line, so search forward from the reported line.
         if (

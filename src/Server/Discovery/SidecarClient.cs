@@ -1,5 +1,4 @@
 using System.Security.Authentication;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
@@ -13,13 +12,22 @@ namespace ClustermgrExporter.Discovery;
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true
 )]
-[JsonSerializable(typeof(SidecarReport))]
+[JsonSerializable(typeof(PeerAnswer))]
 internal sealed partial class SidecarJson : JsonSerializerContext;
+
+/// <summary>What a sidecar reads of the answers of another one. All other fields are skipped without being stored.
+/// </summary>
+internal sealed record PeerAnswer(SidecarReport? Sidecar = null, PeerAnswer.ClusterPart? Cluster = null)
+{
+    internal sealed record ClusterPart(IReadOnlyList<MemberPart?>? MemberList = null);
+
+    internal sealed record MemberPart(string? Name = null, string? NodeId = null);
+}
 
 /// <summary>Queries the sidecars of the other members.</summary>
 internal sealed class SidecarClient(TimeProvider time)
 {
-    private const int MaxBytes = 4 << 20;
+    private const int MaxBytes = 1 << 20;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
@@ -43,11 +51,10 @@ internal sealed class SidecarClient(TimeProvider time)
         var path = $"api/v1/clusters/{Uri.EscapeDataString(cluster)}";
         return (await GetAsync(exporter, path, ReadName, connections, ct)).Value;
 
-        string? ReadName(JsonNode? page) =>
-            page
-                ?["cluster"]?["memberList"]?.AsArray()
-                .Where(member => (string?)member?["nodeId"] == $"{node}")
-                .Select(member => (string?)member!["name"])
+        string? ReadName(PeerAnswer? answer) =>
+            (answer?.Cluster?.MemberList ?? [])
+                .Where(member => member?.NodeId == $"{node}")
+                .Select(member => member!.Name)
                 .FirstOrDefault(name => name is not null && ClusterReader.ValidateName(name).Length == 0);
     }
 
@@ -65,8 +72,8 @@ internal sealed class SidecarClient(TimeProvider time)
         known ??= new(peer.Name, peer.Node, peer.HasSidecar ? SidecarState.Gone : SidecarState.NeverSeen);
         return isAnswered ? known.AddAnswer(report) : known.AddMiss();
 
-        SidecarReport? ReadReport(JsonNode? page) =>
-            page?["sidecar"]?.Deserialize(SidecarJson.Default.SidecarReport) is { } read
+        SidecarReport? ReadReport(PeerAnswer? answer) =>
+            answer?.Sidecar is { } read
             && read.Cluster == cluster
             && read.MemberPort == new Uri(peer.Url).Port
             && (read.NodeId is null || read.NodeId == $"{peer.Node}")
@@ -81,7 +88,7 @@ internal sealed class SidecarClient(TimeProvider time)
     private async Task<(bool IsAnswered, T? Value)> GetAsync<T>(
         Uri exporter,
         string path,
-        Func<JsonNode?, T?> read,
+        Func<PeerAnswer?, T?> read,
         HttpMessageHandler connections,
         CancellationToken ct
     )
@@ -93,7 +100,8 @@ internal sealed class SidecarClient(TimeProvider time)
         }
         try
         {
-            return (true, read(JsonNode.Parse(await Deadline.RunAsync(RequestAsync, Timeout, time, ct))));
+            var json = await Deadline.RunAsync(RequestAsync, Timeout, time, ct);
+            return (true, read(JsonSerializer.Deserialize(json, SidecarJson.Default.PeerAnswer)));
         }
         catch (HttpRequestException e)
             when (e.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden

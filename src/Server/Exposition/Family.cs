@@ -11,13 +11,13 @@ internal sealed class Family
     /// <param name="labels">The label names in output order, separated by spaces.</param>
     /// <param name="help">The HELP text. It must not contain characters that need escaping.</param>
     /// <param name="notes">Text for docs/metrics.md: the source field, when the series is absent, and caveats.</param>
-    /// <param name="type">Null to derive the type from the suffix of the name.</param>
+    /// <param name="type">Null to derive the type from the suffix of the name. A name with _info is a gauge: the
+    /// OpenTelemetry Collector would drop the suffix from a family of the type info.</param>
     public Family(string name, string labels, string help, string notes, MetricType? type = null)
     {
         (Type, Bare) =
             type is { } known ? (known, name)
             : name.EndsWith("_total", StringComparison.Ordinal) ? (MetricType.Counter, name[..^"_total".Length])
-            : name.EndsWith("_info", StringComparison.Ordinal) ? (MetricType.Info, name[..^"_info".Length])
             : (MetricType.Gauge, name);
         Name = name;
         Labels = [.. labels.Split(' ', StringSplitOptions.RemoveEmptyEntries)];
@@ -27,8 +27,7 @@ internal sealed class Family
             Bare.EndsWith("_seconds", StringComparison.Ordinal) ? "seconds"
             : Bare.EndsWith("_bytes", StringComparison.Ordinal) ? "bytes"
             : "";
-        var textType = Type == MetricType.Info ? "gauge" : TypeName;
-        _text = Encoding.UTF8.GetBytes($"# HELP {name} {help}\n# TYPE {name} {textType}\n");
+        _text = Encoding.UTF8.GetBytes($"# HELP {name} {help}\n# TYPE {name} {TypeName}\n");
         var unitLine = Unit == "" ? "" : $"# UNIT {Bare} {Unit}\n";
         _openMetrics = Encoding.UTF8.GetBytes($"# TYPE {Bare} {TypeName}\n{unitLine}# HELP {Bare} {help}\n");
         _beforeLabel =
@@ -40,7 +39,7 @@ internal sealed class Family
 
     public string Name { get; }
 
-    /// <summary>The family name in OpenMetrics: the metric name without _total or _info.</summary>
+    /// <summary>The family name in OpenMetrics: the metric name without _total.</summary>
     public string Bare { get; }
 
     public MetricType Type { get; }

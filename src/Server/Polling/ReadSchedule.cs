@@ -122,10 +122,14 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
             [("lost units", cluster.LostUnits.CollectAsync)],
         ];
 
-        // A process that does not answer is a finding, not a failed read.
+        // A process that does not answer is a finding, or stays unverified behind a firewall. No read has failed.
         static async Task<bool> ProbeAsync(Task? probes)
         {
-            await (probes ?? Task.CompletedTask);
+            try
+            {
+                await (probes ?? Task.CompletedTask);
+            }
+            catch (OperationCanceledException) { }
             return true;
         }
     }

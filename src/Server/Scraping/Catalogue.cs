@@ -8,6 +8,10 @@ namespace ClustermgrExporter.Scraping;
 /// <summary>The metric families of a cluster, in output order. The exporter's own families are in Telemetry.</summary>
 internal static class Catalogue
 {
+    /// <summary>The worst case, in which each list of faulty disks and hosts is full. docs/metrics.md states it.
+    /// </summary>
+    public const int MaxSamplesPerCluster = 10_000;
+
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> Cluster =
     [
         .. MemberFamilies.All,

@@ -254,9 +254,7 @@ internal static class ExporterSeries
         Func<ExporterReading, IEnumerable<Line>> getLines
     )
     {
-        // These _info metrics were released as gauges, unlike the cluster _info metrics, and must stay gauges.
-        MetricType? type = name.EndsWith("_info", StringComparison.Ordinal) ? MetricType.Gauge : null;
-        return new(new Family(name, labels, help, notes, type), Write);
+        return new(new Family(name, labels, help, notes), Write);
 
         void Write(LineWriter writer, ExporterReading reading)
         {

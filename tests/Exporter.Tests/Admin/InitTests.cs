@@ -33,6 +33,18 @@ public sealed class InitTests : IDisposable
         Assert.Same(RuleProfile.Compact, DirectRules.Load(config, out _).Profile);
     }
 
+    [Fact]
+    public void MembersOnLoopbackAreNamedAsTheCauseFromAnotherHost()
+    {
+        using var cli = new AdminCliFixture(new() { FirstLeader = 1 });
+        cli.Cluster.State.Raft.Members.ForEach(member => member.RaftHost = $"127.0.0.1:{10109 + member.Id}");
+
+        var (exit, output, _) = cli.Run($"init 10.0.0.1 --output={_folder.Path}");
+
+        Assert.Equal(1, exit);
+        Assert.Matches("FAILED +members .*loopback addresses, such as 127.0.0.1", output);
+    }
+
     [Theory]
     [InlineData("scrape-job.yaml", "")]
     [InlineData("values.yaml", "--helm")]

@@ -143,6 +143,21 @@ public sealed class StatusPollTests
         Assert.True(members.Disposed);
     }
 
+    [Theory]
+    [InlineData("noise 0", ExitCodes.Done)]
+    [InlineData("disk 5 broken", ExitCodes.Findings)]
+    public void HostsBehindAFirewallStayUnverifiedHoweverManyTheyAre(string step, int exit)
+    {
+        using var cluster = new SimulatedCluster(new() { BlobnodesPerIdc = 15 }, _fixture.Clock);
+        SimulatorCommands.Execute(cluster, "firewall drop");
+        Alerts.IncidentSteps.Do(cluster, step.Split(' '));
+        var clusters = Enumerable.Range(0, 6).Select(n => StatusCliFixture.Config(cluster) with { Name = $"c{n}" });
+
+        var reports = _fixture.Judge(_ => new SimulatorHandler([cluster], _fixture.Clock), [.. clusters]);
+
+        Assert.All(reports, report => Assert.Equal(exit, new ExitRule(Severity.Page).GetCode(report)));
+    }
+
     [Fact]
     public void AListThatMissesTheDeadlineGivesNoAllClear()
     {

@@ -42,6 +42,12 @@ public sealed class SidecarClientTests
     }
 
     [Theory]
+    [InlineData(1000, SidecarState.Voting)]
+    [InlineData(1 << 20, SidecarState.NeverSeen)]
+    public Task AnAnswerOfMoreThanOneMebibyteIsNotRead(int blanks, SidecarState state) =>
+        OnlyASidecarOfTheSameClusterHasAVote(200, "[]", $"[{new string(' ', blanks)}]", state);
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task ARefusedCertificatePausesTheQueriesButABrokenHandshakeDoesNot(bool isRefused)

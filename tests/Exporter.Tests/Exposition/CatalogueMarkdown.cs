@@ -43,7 +43,10 @@ internal static class CatalogueMarkdown
 
             The exporter writes integers exactly, but Prometheus rounds those above 2^53. Timestamps are Unix seconds.
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`
-            header. A series of the type info always has the value 1; the text format calls it a gauge.
+            header. A series whose name ends in `_info` is a gauge that always has the value 1.
+
+            A healthy cluster has about 400 samples. Each faulty disk adds up to ten, and the lists of disks and hosts are
+            limited, so a cluster stays below 10,000. Give a `sample_limit` that many for each cluster.
 
             """
         );

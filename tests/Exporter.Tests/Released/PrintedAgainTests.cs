@@ -43,8 +43,56 @@ public sealed class PrintedAgainTests : IDisposable
     {
         var changed = Init(version, text => text + "  - { alert: Mine, expr: up == 0 }\n");
 
-        Assert.Matches("was changed .* lack Mine", CommandOutput.Run(Command).Error);
+        Assert.Matches("may have changes .* lack Mine", CommandOutput.Run(Command).Error);
         Assert.Equal(changed, File.ReadAllText($"{Rules}.previous"));
+    }
+
+    [Fact]
+    public void CopiesAreKeptOutsideTheDirectoryOfTheRulesAndNeverOverwritten()
+    {
+        Init("1.7.0", text => text);
+        var output = $"{Directory.CreateDirectory($"{_folder.Path}/rules").FullName}/own.yaml";
+
+        foreach (var mine in (string[])["# first", "# second"])
+        {
+            File.WriteAllText(output, mine);
+            Assert.Equal(ExitCodes.Done, CommandOutput.Run([.. Command[..2], $"--output={output}"]).Exit);
+        }
+
+        Assert.Equal([output], Directory.GetFileSystemEntries($"{_folder.Path}/rules"));
+        Assert.Equal("# first", File.ReadAllText($"{_folder.Path}/own.yaml.previous"));
+        Assert.Equal("# second", File.ReadAllText($"{_folder.Path}/own.yaml.previous.2"));
+    }
+
+    [Fact]
+    public void RulesFromTheBlockAloneAreReplacedWithoutACopyUnlessTheyWereEdited()
+    {
+        foreach (var dropped in (string[])["ShardMismatch", "LabelClash"])
+        {
+            _folder.Write(
+                "exporter.yaml",
+                $"clusters: [{{ name: a, members: [http://a:1] }}]\nrules: {{ profile: compact, drop: [{dropped}] }}"
+            );
+            Assert.Equal((0, "", $"written to {Rules}\n"), CommandOutput.Run(Command));
+        }
+
+        File.WriteAllText(Rules, File.ReadAllText(Rules).Replace("for: 5m", "for: 6m", StringComparison.Ordinal));
+        CommandOutput.Run(Command);
+
+        Assert.Contains("for: 6m", File.ReadAllText($"{Rules}.previous"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("utf-16", "\n", 0, ExitCodes.Usage)]
+    [InlineData("utf-8", "\n", 4 << 20, ExitCodes.Usage)]
+    [InlineData("utf-8", "\r", 0, ExitCodes.Done)]
+    public void CompactRulesNeverBecomeClassicOnes(string encoding, string lineEnd, int padding, int exit)
+    {
+        var text = RuleProfile.Compact.ReadRules().ReplaceLineEndings(lineEnd) + new string('\n', padding);
+        File.WriteAllText(Rules, text, Encoding.GetEncoding(encoding));
+
+        Assert.Equal(exit, CommandOutput.Run("rules", $"--output={Rules}").Exit);
+        Assert.Same(RuleProfile.Compact, RuleTexts.FindProfile(File.ReadAllText(Rules)));
     }
 
     [Theory]

@@ -146,10 +146,7 @@ internal sealed partial class ExpositionParser
         var type = _meta.GetValueOrDefault("TYPE") ?? throw new FormatException($"{_name} has no TYPE");
         var help = _meta.GetValueOrDefault("HELP") ?? throw new FormatException($"{_name} has no HELP");
         var unit = _meta.GetValueOrDefault("UNIT", "");
-        Check(
-            type is "gauge" or "counter" or "histogram" || (IsOpenMetrics && type == "info"),
-            $"{_name} has the type {type}"
-        );
+        Check(type is "gauge" or "counter" or "histogram", $"{_name} has the type {type}");
         // The exporter's own families may be empty: prometheus-net writes headers for metrics that have no value yet.
         Check(
             _samples.Count > 0 || ExporterSeries.All.Any(series => _name == series.Name || _name == series.Bare),
@@ -157,7 +154,7 @@ internal sealed partial class ExpositionParser
         );
         Check(!help.Contains('\\') && !(IsOpenMetrics && help.Contains('"')), $"{_name}: a help with bare escapes");
         Check(
-            unit == "" || (_name.EndsWith("_" + unit, StringComparison.Ordinal) && type != "info"),
+            unit == "" || _name.EndsWith("_" + unit, StringComparison.Ordinal),
             $"{_name} is not named after its unit {unit}"
         );
         Check(
@@ -179,7 +176,6 @@ internal sealed partial class ExpositionParser
         }
         foreach (var sample in _samples)
         {
-            Check(type != "info" || sample.Text == "1", $"{_name} is an info and not 1");
             Check(type != "counter" || sample.Value >= 0, $"{_name} is a counter below 0");
         }
         if (type == "histogram")
@@ -229,10 +225,7 @@ internal sealed partial class ExpositionParser
                 : double.Parse(le, System.Globalization.CultureInfo.InvariantCulture);
     }
 
-    private static string SampleSuffix(string type) =>
-        type is "counter" ? "_total"
-        : type is "info" ? "_info"
-        : "";
+    private static string SampleSuffix(string type) => type is "counter" ? "_total" : "";
 
     private static void Check(bool holds, string broken)
     {

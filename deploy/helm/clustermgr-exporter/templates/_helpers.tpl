@@ -75,6 +75,11 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- if and (eq .Values.rules.profile "compact") $isWanted (not (include "clustermgr-exporter.isBeforeBlock" .)) }}true{{ end }}
 {{- end }}
 
+{{/* Not empty if the exporter adds the durations of the alert Ticket to those of each ticket. An image of 1.7 does not. */}}
+{{- define "clustermgr-exporter.delaysTickets" -}}
+{{- if not (regexMatch `^v?1\.7($|[^0-9])` (print .Values.image.tag)) }}{{ include "clustermgr-exporter.writesBlock" . }}{{ end }}
+{{- end }}
+
 {{/* The files of the ConfigMap. The exporter has the shipped rules built in, and needs a file only if they differ. */}}
 {{- define "clustermgr-exporter.files" -}}
 {{- $config := deepCopy .Values.config }}
@@ -97,8 +102,10 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
   {{- if $tickets }}{{ fail "changing a ticket needs an image of 1.7.0 or later, and rules.ownTicketNames: false" }}{{ end }}
   {{- $_ := unset $config "rules" }}
 {{- else if include "clustermgr-exporter.writesBlock" . }}
-  {{- range $name, $keys := pick (.Values.rules.set | default dict) "Ticket" "ClustermgrTicket" }}
-    {{- with pick $keys "for" "keep_firing_for" }}{{ $_ := merge $tickets (dict "set" (dict $name .)) }}{{ end }}
+  {{- if include "clustermgr-exporter.delaysTickets" . }}
+    {{- range $name, $keys := pick (.Values.rules.set | default dict) "Ticket" "ClustermgrTicket" }}
+      {{- with pick $keys "for" "keep_firing_for" }}{{ $_ := merge $tickets (dict "set" (dict $name .)) }}{{ end }}
+    {{- end }}
   {{- end }}
   {{- $_ := set $config "rules" (merge (dict "profile" "compact") $tickets) }}
   {{- $builtIn = "files/clustermgr-compact.rules.yaml" }}

@@ -61,8 +61,7 @@
       {{- fail (printf "%s: the alert compares with the last hour, and would never fire" $path) }}
     {{- else if has $key (list "for" "keep_firing_for") }}
       {{- $duration := include "clustermgr-exporter.duration" (list $path $value) }}
-      {{- /* With the block, the exporter adds the durations of Ticket to those of each ticket. */}}
-      {{- if not (and (eq $rule.alert "ClustermgrTicket") (include "clustermgr-exporter.writesBlock" $)) }}
+      {{- if not (and (eq $rule.alert "ClustermgrTicket") (include "clustermgr-exporter.delaysTickets" $)) }}
         {{- $_ := set $rule $key $duration }}
       {{- end }}
     {{- else if eq $key "severity" }}

@@ -10,7 +10,7 @@ public sealed record AccessListing(IReadOnlyList<ulong> Clusters, IReadOnlyList<
 /// <param name="IsCanary">True for an address that only the canary lists. The canary probes it.</param>
 public sealed record AccessRecord(Uri Url, bool IsCanary)
 {
-    /// <summary>The start time that one process reports moves a little when its clock is adjusted.</summary>
+    /// <summary>The start time that one process reports moves with its clock.</summary>
     private const double StartJitterSeconds = 2;
 
     private const double MaxClockSkewSeconds = 60;
@@ -28,7 +28,7 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>Why /metrics could not be read the last time; null if it could.</summary>
     public string? ReadFailure { get; init; }
 
-    /// <summary>When an older process last answered at this address, as behind a load balancer.</summary>
+    /// <summary>When the counters last went back without a restart, as behind a load balancer.</summary>
     public DateTimeOffset? SwitchedAt { get; private init; }
 
     /// <summary>The requests at this address, across restarts of its process.</summary>
@@ -39,6 +39,9 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
 
     public DateTimeOffset ReadAt { get; private init; }
     public AccessCounters? Counters { get; private init; }
+
+    /// <summary>The start time that this address reported before the current one.</summary>
+    private double? FormerStart { get; init; }
 
     /// <param name="wall">The wall-clock time of <paramref name="at"/>.</param>
     public AccessRecord Add(AccessCounters counters, DateTimeOffset at, DateTimeOffset wall)
@@ -55,7 +58,10 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
             return next;
         }
 
-        if (counters.StartedAt - before.StartedAt > StartJitterSeconds)
+        var hasMoved = Differ(counters.StartedAt, before.StartedAt);
+        next = hasMoved ? next with { FormerStart = before.StartedAt } : next;
+        var isFormer = FormerStart is { } former && !Differ(counters.StartedAt, former);
+        if (hasMoved && counters.StartedAt > before.StartedAt && !isFormer)
         {
             // A process that started since the last read has counted only new requests.
             var length = at - ReadAt < TrafficWindow.MaxReach ? at - ReadAt : TrafficWindow.MaxReach;
@@ -68,18 +74,18 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
             counters.Reads.Since(before.Reads),
             counters.CutShort - before.CutShort
         );
-        if (
-            before.StartedAt - counters.StartedAt > StartJitterSeconds
-            || writes.IsNegative
-            || reads.IsNegative
-            || cutShort < 0
-        )
+        if (writes.IsNegative || reads.IsNegative || cutShort < 0)
         {
             return next with { Window = TrafficWindow.None, SwitchedAt = at };
         }
 
         next = next with { CountsSuccesses = counters.HasSuccesses };
-        return at - ReadAt > TrafficWindow.MaxReach ? next : next.AddSample(at - ReadAt, writes, reads, cutShort);
+        // Growing counters belong to the same process. One sample is left out, in case they soon go back.
+        return hasMoved || at - ReadAt > TrafficWindow.MaxReach
+            ? next
+            : next.AddSample(at - ReadAt, writes, reads, cutShort);
+
+        static bool Differ(double first, double second) => Math.Abs(first - second) > StartJitterSeconds;
     }
 
     /// <summary>Whether the latest writes went through one of these proxies, all after a given time, and

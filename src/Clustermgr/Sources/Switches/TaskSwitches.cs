@@ -22,6 +22,7 @@ public static class TaskSwitches
         "data_inspect",
         "shard_disk_repair",
         "shard_node_blob_delete",
+        "shard_node_slice_repair",
         Misspelled,
     ];
 
@@ -31,7 +32,12 @@ public static class TaskSwitches
     public static readonly ImmutableArray<string> Settable = Keys.Remove(Misspelled);
 
     /// <summary>Keys that no release up to v3.5.3 has.</summary>
-    private static readonly ImmutableArray<string> OfMasterOnly = ["shard_disk_repair", "shard_node_blob_delete"];
+    public static readonly ImmutableArray<string> OfMasterOnly =
+    [
+        "shard_disk_repair",
+        "shard_node_blob_delete",
+        "shard_node_slice_repair",
+    ];
 
     /// <summary>Returns the switches to display. Unset keys are omitted if they are misspelled, or unknown to the
     /// cluster's version.</summary>

@@ -11,12 +11,12 @@ internal sealed class EarlierRules(RulesFile file, string next)
     private readonly List<(string Name, string Severity)> _nextAlerts = RuleTexts.ListAlerts(next);
 
     /// <summary>Whether the file may have changes of the site that the next rules lack.</summary>
-    public bool IsChanged => file.Text != next && file.Text.Length > 0 && !RuleTexts.IsShipped(file.Text);
+    public bool IsChanged => file.Text != next && file.Text.Length > 0 && !RuleTexts.IsGenerated(file.Text);
 
     public string DescribeChanges()
     {
         var lost = _alerts.Except(_nextAlerts).Select(alert => $"{alert.Name} ({alert.Severity})").ToList();
-        return $"{file.Path} was changed for your site. The new rules have only the changes in the block rules and in "
+        return $"{file.Path} may have changes of your site. The new rules have only the changes in the block rules and in "
             + "the flags of this command"
             + (lost.Count > 0 ? $". They lack {Check.List(lost)}" : "");
     }

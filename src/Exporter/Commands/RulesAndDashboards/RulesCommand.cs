@@ -1,10 +1,8 @@
-using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Alerting.Editing;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
@@ -77,10 +75,8 @@ internal static class RulesCommand
                 var options = flags.Read(values);
                 var (runbookUrl, dashboardUrl) = (Url(values, runbooks), Url(values, dashboards));
                 var config = ReadConfig(values, file);
-                var replaced =
-                    parse.GetValue(output) is { } path && File.Exists(path) && new FileInfo(path).Length > 0
-                        ? RulesReader.Read(path, "", out _)
-                        : null;
+                var target = parse.GetValue(output) is { } path ? new RulesOutput(path, values.Errors) : null;
+                var replaced = target?.Replaced;
                 var named = values.IsGiven(profile)
                     ? RuleProfile.Parse(values.Word(profile) ?? "", out _)
                     : FindProfile(config, replaced, values);
@@ -127,13 +123,15 @@ internal static class RulesCommand
                 text = options.Kubernetes?.Rule(text) ?? text;
                 if (config is not null)
                 {
+                    var isConfigured =
+                        values.Errors.Count == 0 && text == RuleTexts.GetConfigured(config with { Rules = null });
+                    text = isConfigured ? RuleTexts.Sign(text) : text;
                     CheckEarlier([config.Rules, replaced], text, chosen, options, values);
                 }
                 return _ =>
                 {
-                    var isKept =
-                        config is not null && replaced is not null && new EarlierRules(replaced, text).IsChanged;
-                    var exit = Print(text, parse.GetValue(output), isKept ? replaced : null, session);
+                    session.Out.Write(target is null ? text : "");
+                    var exit = target?.Write(text, values.Given(file)?.Text, session) ?? ExitCodes.Done;
                     if (exit == ExitCodes.Done && config?.Rules is { } own && own != replaced && own.Text != text)
                     {
                         session.WriteError(
@@ -155,35 +153,6 @@ internal static class RulesCommand
                 };
             }
         );
-    }
-
-    /// <param name="file">The output file; null to print to stdout.</param>
-    /// <param name="backup">The changed rules that the output replaces; null if no copy is needed.</param>
-    private static int Print(string text, string? file, RulesFile? backup, AdminSession session)
-    {
-        if (file is null)
-        {
-            session.Out.Write(text);
-            return ExitCodes.Done;
-        }
-        try
-        {
-            if (backup is not null)
-            {
-                AtomicFile.Write($"{file}.previous", Encoding.UTF8.GetBytes(backup.Text));
-                session.WriteError($"the replaced rules are in {file}.previous; compare the two files, and delete it");
-            }
-            AtomicFile.Write(file, Encoding.UTF8.GetBytes(text));
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            session.WriteError(
-                $"--output {file}: {(e is DirectoryNotFoundException ? "there is no such directory" : e.Message.TrimEnd('.'))}"
-            );
-            return ExitCodes.Failed;
-        }
-        session.WriteError($"written to {file}");
-        return ExitCodes.Done;
     }
 
     /// <summary>Only the command line names the file: an environment variable may be meant for the server.</summary>

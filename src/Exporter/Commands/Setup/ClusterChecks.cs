@@ -4,6 +4,8 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 using ClustermgrExporter.Commands.Status;
@@ -59,6 +61,15 @@ internal static class ClusterChecks
                     : "use each member's own address with its HTTP port (9998), open that port, and start the member"
             );
         }
+        var unlisted = UnlistedMembers.Find(snapshot);
+        if ((snapshot.Settings.Sidecar || !unlisted.IsEmpty) && FindLoopback(snapshot, GetNamed(snapshot)) is { } local)
+        {
+            return Check.Fail(
+                Link,
+                $"the members know each other by loopback addresses, such as {local}, which work only on their own host",
+                "run the exporter on that host, or name every member with its port: init HOST:9998 HOST:9999 HOST:10000"
+            );
+        }
         if (snapshot.Settings.Sidecar)
         {
             return Check.Fail(
@@ -72,9 +83,29 @@ internal static class ClusterChecks
                 Fix
             );
         }
-        return UnlistedMembers.Find(snapshot) is [_, ..] unlisted
+        return !unlisted.IsEmpty
             ? Check.Fail(Link, $"not listed: {Check.List(unlisted)}", Fix)
             : Check.Ok(Link, Check.List([.. snapshot.Members.Select(member => member.Address)]));
+    }
+
+    private static IEnumerable<string?> GetNamed(ClusterSnapshot snapshot) =>
+        snapshot.Members.SelectMany(member =>
+            (member.Reading?.Raft.Peers ?? []).Select(peer => peer.Host).Prepend(member.LastLeaderHost)
+        );
+
+    /// <summary>Returns the first of these addresses that is on loopback, unless the members run on this machine.
+    /// </summary>
+    private static string? FindLoopback(ClusterSnapshot snapshot, IEnumerable<string?> addresses)
+    {
+        return snapshot.Members.Any(member => IsLoopback(member.Address)) ? null : addresses.FirstOrDefault(IsLoopback);
+
+        static bool IsLoopback(string? address) =>
+            address is not null
+            && MemberUrl.ParseAddress(
+                address.Contains("://", StringComparison.Ordinal) ? address : $"http://{address}",
+                out _
+            )
+                is { IsLoopback: true };
     }
 
     private static Check CheckBlobnodes(ClusterAnalysis analysis)
@@ -95,6 +126,12 @@ internal static class ClusterChecks
                     "start them, or open their port: otherwise hung disks go unseen"
                 )
             : reached > 0 ? Check.Ok(Link, $"{reached} of {all.Count} answer")
+            : FindLoopback(analysis.Snapshot, all.Select(host => host.Url)) is { } local
+                ? Check.Warn(
+                    Link,
+                    $"none was probed: they have loopback addresses, such as {local}",
+                    "run the exporter on their host, or give them addresses that it can reach"
+                )
             : Check.Warn(
                 Link,
                 "none was probed",

@@ -79,8 +79,7 @@ internal static class DoctorCommand
             var rules = engine is null ? null : new RuleEngineChecks(engine, await engine.GetRulesAsync(ct), ct);
             if (store is not null)
             {
-                var maxInterval = TimeSpan.FromSeconds(rules!.Profile == RuleProfile.Classic ? 30 : 60);
-                await new ScrapeChecks(store, config, session, ct).RunAsync(checks, maxInterval);
+                await new ScrapeChecks(store, config, rules!.Profile, session, ct).RunAsync(checks);
             }
             if (rules is not null)
             {

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Editing;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -17,13 +18,37 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
     public static RuleProfile GetProfile(List<JsonNode> rules) =>
         RuleProfile.Recognize(rules.ConvertAll(rule => $"{rule["name"]}")) ?? RuleProfile.Compact;
 
+    /// <summary>Returns the rules that page. A site may have renamed the severity that most pages have.</summary>
+    public static List<JsonNode> FindPages(List<JsonNode> rules, ExporterConfig config)
+    {
+        var profile = GetProfile(rules);
+        var shipped = RuleTexts.ListAlerts(profile.ReadRules());
+        var usual = rules
+            .Where(rule => shipped.Contains(($"{rule["name"]}", profile.PageSeverity)))
+            .GroupBy(GetSeverity)
+            .MaxBy(same => same.Count());
+        return
+        [
+            .. rules
+                .Where(rule => config.PageSeverities.Contains(GetSeverity(rule)))
+                .Union(usual ?? Enumerable.Empty<JsonNode>()),
+        ];
+    }
+
     /// <param name="version">The version of the rules that the running exporter ships.</param>
     public Check Judge(double? version)
     {
-        Check?[] findings = [FindFault(), CompareVersion(version), CompareProfile() ?? CompareAlerts()];
+        Check?[] findings =
+        [
+            FindFault(),
+            CompareVersion(version),
+            CompareProfile() ?? CompareAlerts() ?? FindDoubleDelay(),
+        ];
         return findings.OfType<Check>().MaxBy(check => check.Result)
             ?? Check.Ok(Link, $"{GetProfile(loaded).Name}, version {version}");
     }
+
+    private static string GetSeverity(JsonNode rule) => $"{rule["labels"]?["severity"]}";
 
     private Check? FindFault()
     {
@@ -80,9 +105,23 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
             );
     }
 
+    /// <summary>The exporter applies the durations of the alert Ticket. The rules of 1.7.0 do so too.</summary>
+    private Check? FindDoubleDelay()
+    {
+        var ticket = loaded.Find(rule => $"{rule["name"]}" == CompactRules.TicketAlert);
+        var twice = config
+            .RuleSettings.Changes.Where(RuleEditor.DelaysAllTickets)
+            .FirstOrDefault(change =>
+                $"{ticket?[change.Key == "for" ? "duration" : "keepFiringFor"]}" is not ("" or "0")
+            );
+        return twice is null
+            ? null
+            : Check.Warn(Link, $"Ticket.{twice.Key} counts twice: in the exporter, and in the loaded rules", Fix);
+    }
+
     private Check? CompareAlerts()
     {
-        var actual = loaded.ConvertAll(rule => (Name: $"{rule["name"]}", Severity: $"{rule["labels"]?["severity"]}"));
+        var actual = loaded.ConvertAll(rule => (Name: $"{rule["name"]}", Severity: GetSeverity(rule)));
         var expected = RuleTexts
             .ListAlerts(RuleTexts.GetConfigured(config))
             .FindAll(alert => alert.Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal));
@@ -103,7 +142,10 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
             return null;
         }
         // A configuration that says nothing about rules leaves their changes to the flags of the command rules.
-        var losesPage = missing.Exists(IsPage) && _configured != RuleProfile.Unnamed;
+        // Whether a page with another severity still reaches the pager is for the routes to show.
+        var losesPage =
+            _configured != RuleProfile.Unnamed
+            && missing.Exists(alert => IsPage(alert) && !actual.Exists(other => other.Name == alert.Name));
         return new(
             Link,
             losesPage ? Check.Grade.Failed : Check.Grade.Warning,

@@ -36,13 +36,12 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
         var external = (
             (await engine.GetConfigAsync(ct))?.Find("global")?.Find("external_labels")?.Entries ?? []
         ).ToDictionary(label => label.Key.Text, label => label.Value.Text);
-        var pages = rules.FindAll(rule => config.PageSeverities.Contains($"{rule["labels"]?["severity"]}"));
+        var pages = LoadedRules.FindPages(rules, config);
         return new(
             pages.ConvertAll(rule =>
                 AlertSetup.GetLabels(
                     $"{rule["name"]}",
-                    rule["labels"]!
-                        .AsObject()
+                    (rule["labels"] as JsonObject ?? [])
                         .ToDictionary(label => label.Key, label => $"{label.Value}")
                         .Concat(external),
                     Profile

@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Admin;
-using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -11,6 +9,7 @@ namespace ClustermgrExporter.Commands.Setup;
 internal sealed class ScrapeChecks(
     PrometheusClient store,
     ExporterConfig config,
+    RuleProfile profile,
     AdminSession session,
     CancellationToken ct
 )
@@ -18,21 +17,25 @@ internal sealed class ScrapeChecks(
     /// <summary>After a reload, Prometheus takes 5 s to discover targets and Alertmanagers.</summary>
     public static readonly TimeSpan DiscoveryTime = TimeSpan.FromSeconds(7);
 
-    /// <param name="maxInterval">The longest scrape interval that the rules work with.</param>
-    public async Task RunAsync(CheckList checks, TimeSpan maxInterval)
+    public async Task RunAsync(CheckList checks)
     {
+        var maxInterval = TimeSpan.FromSeconds(profile == RuleProfile.Classic ? 30 : 60);
         var (targets, hasSeries) = await AwaitTargetsAsync(maxInterval);
         var target = CheckTargets(targets, hasSeries);
         checks.Add(target);
         if (target.Result != Check.Grade.Failed)
         {
             checks.Add(await CheckLabelsAsync(hasTargets: targets is [_, ..]));
+            checks.Add(await FindAddedLabelsAsync());
+            checks.Add(await FindLagAsync());
             checks.Add(await FindNameClashAsync());
             checks.Add(await FindLoadBalancerAsync());
         }
         if (targets is [_, ..])
         {
-            checks.Add(CheckInterval(targets, maxInterval), CheckLabelLimit(await store.GetConfigAsync(ct), targets));
+            var limits = new ScrapeLimits(await store.GetConfigAsync(ct), targets);
+            checks.Add(CheckInterval(targets, maxInterval), limits.CheckLabels());
+            checks.Add(limits.FindLowSampleLimit(config.Clusters.Length));
         }
     }
 
@@ -104,6 +107,36 @@ internal sealed class ScrapeChecks(
         };
     }
 
+    /// <summary>The rules count votes by these labels. If scrapers add one, no exporter overrules another.</summary>
+    private async Task<IEnumerable<Check>> FindAddedLabelsAsync()
+    {
+        var labels =
+            profile == RuleProfile.Classic
+                ? "page, subject, host, disk_id, peer, idc, task"
+                : "page, subject, host, disk_id";
+        var groups = $"count by (cluster, {labels}) (clustermgr_up)";
+        var split = await store.QueryAsync($"{groups} and on (cluster) count by (cluster) ({groups}) > 1", ct) ?? [];
+        return from name in split.SelectMany(series => series.AsObject().Select(label => label.Key)).Distinct()
+            where name != "cluster"
+            select Check.Fail(
+                "labels",
+                $"your scrapers add the label {name}, so exporters cannot overrule each other, and pages can be false",
+                "give that label another name in external_labels, or in the labels of the targets"
+            );
+    }
+
+    private async Task<IEnumerable<Check>> FindLagAsync()
+    {
+        var late = await store.QueryAsync("time() - timestamp(clustermgr_exporter_build_info) > 70", ct) ?? [];
+        return from series in late.Take(1)
+            select Check.Warn(
+                "lag",
+                $"the newest sample of {series["instance"]} is over 70 s old, so "
+                    + (profile == RuleProfile.Classic ? "the classic rules cannot page" : "pages come late"),
+                "repair the remote write of its scraper. Only the compact rules of 1.9.0 and later page with late samples"
+            );
+    }
+
     /// <summary>Asks what the alert NameClash asks, but only of current series, so that a new name counts at
     /// once.</summary>
     private async Task<IEnumerable<Check>> FindNameClashAsync()
@@ -148,29 +181,6 @@ internal sealed class ScrapeChecks(
             $"scraped every {DurationText.Format(slowest)}; the rules need {DurationText.Format(most)} or less",
             "set scrape_interval: 15s for the job"
         );
-
-    /// <summary>Long labels appear only during an incident, and then fail the whole scrape.</summary>
-    private static Check CheckLabelLimit(YamlNode? settings, List<JsonNode> targets)
-    {
-        const string Link = "label-limit";
-        const string Key = "label_value_length_limit";
-        if (settings is null)
-        {
-            return Check.Skip(Link, "this server does not show its configuration");
-        }
-        var jobs = targets.Select(target => $"{target["scrapePool"]}").ToHashSet();
-        var lowest = (settings.Find("scrape_configs")?.Items ?? [])
-            .Where(job => jobs.Contains(job.Find("job_name")?.Text ?? ""))
-            .Select(job => (job.Find(Key) ?? settings.Find("global")?.Find(Key))?.Text)
-            .Min(text => int.TryParse(text, out var limit) && limit > 0 ? limit : (int?)null);
-        return lowest < Incident.MaxDescription
-            ? Check.Fail(
-                Link,
-                $"{Key} is {lowest}, so the scrape fails during an incident",
-                $"set it to {Incident.MaxDescription} or more for this job"
-            )
-            : Check.Ok(Link, lowest is null ? "none" : $"{lowest} bytes");
-    }
 
     /// <param name="hasTargets">Whether this server scrapes the exporter itself.</param>
     private async Task<Check> CheckLabelsAsync(bool hasTargets)

@@ -36,8 +36,7 @@ internal static class ConditionFamilies
                 $"cluster {Labels} title text",
                 "Description of a condition that holds.",
                 "Absent while no condition holds. If the condition can no longer be checked, the series stays, "
-                    + "and its text says when the condition was last seen.",
-                MetricType.Gauge
+                    + "and its text says when the condition was last seen."
             ),
             (lines, scraped) =>
             {

@@ -52,8 +52,7 @@ internal static class PageFamilies
                 "The title, the advice and the suggested command of each firing page.",
                 "If the fault is one that makes client requests fail, `scope` says how far it reaches: "
                     + "`cluster`, `local` (one process) or `disk`. Otherwise `scope` is empty. Absent while no page is "
-                    + "open.",
-                MetricType.Gauge
+                    + "open."
             ),
             (lines, analysis) =>
             {

@@ -83,14 +83,15 @@ public sealed class RulesCommandTests
     public void OutputFileIsReplacedOnlyOnSuccessAndKeepsItsSymlink()
     {
         using var folder = new TempFolder();
-        var file = folder.Write("rules.yaml", "before");
+        var before = Print().ReplaceLineEndings("\r\n");
+        var file = folder.Write("rules.yaml", before);
         var link = Path.Combine(folder.Path, "link.yaml");
         File.CreateSymbolicLink(link, "rules.yaml");
 
         Assert.Equal(2, CommandOutput.Run("rules", $"--output={file}", "--drop=Nothing").Exit);
-        Assert.Equal("before", File.ReadAllText(file));
+        Assert.Equal(before, File.ReadAllText(file));
 
-        Assert.Equal((0, "", $"written to {link}\n{ProfileHint}"), CommandOutput.Run("rules", $"--output={link}"));
+        Assert.Equal((0, "", $"written to {link}\n"), CommandOutput.Run("rules", $"--output={link}"));
         Assert.Equal(("rules.yaml", Print()), (new FileInfo(link).LinkTarget, File.ReadAllText(file)));
         Assert.Equal([link, file], Directory.GetFileSystemEntries(folder.Path).Order());
     }

@@ -1,0 +1,80 @@
+using Clustermgr.Admin;
+using Clustermgr.Configuration;
+using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Storage;
+
+namespace ClustermgrExporter.Commands.RulesAndDashboards;
+
+/// <summary>The file that the command rules writes, and what it holds now.</summary>
+internal sealed class RulesOutput
+{
+    private readonly string _path;
+
+    /// <param name="errors">Receives an error if the file cannot be read, because its profile is then unknown.</param>
+    public RulesOutput(string path, ICollection<string> errors)
+    {
+        _path = path;
+        if (!File.Exists(path) || new FileInfo(path).Length == 0)
+        {
+            return;
+        }
+        var (text, problem, _) = FileText.Read(path, RulesReader.MaxBytes);
+        if (text is null || text.Contains('\0', StringComparison.Ordinal))
+        {
+            errors.Add(
+                $"--output {path}: {(text is null ? problem : "is not UTF-8 text")}. "
+                    + "To replace it, move it away, and name its profile with --profile"
+            );
+            return;
+        }
+        Replaced = new(Path.GetFullPath(path), text);
+    }
+
+    public RulesFile? Replaced { get; }
+
+    /// <param name="configFile">A copy of changed rules is kept beside it, or else among the temporary files. Beside
+    /// the rules, a pattern in rule_files could load it.</param>
+    public int Write(string text, string? configFile, AdminSession session)
+    {
+        try
+        {
+            if (Replaced is not null && new EarlierRules(Replaced, text).IsChanged)
+            {
+                var copy = KeepCopy(
+                    configFile is null ? Path.GetTempPath() : Path.GetDirectoryName(Path.GetFullPath(configFile))!
+                );
+                session.WriteError($"the replaced rules are in {copy}; compare the two files, and delete it");
+            }
+            AtomicFile.Write(_path, Encoding.UTF8.GetBytes(text));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            var reason = e is DirectoryNotFoundException ? "there is no such directory" : e.Message.TrimEnd('.');
+            session.WriteError($"--output {_path}: {reason}");
+            return ExitCodes.Failed;
+        }
+        session.WriteError($"written to {_path}");
+        return ExitCodes.Done;
+    }
+
+    private string KeepCopy(string directory)
+    {
+        var name = Path.Combine(directory, $"{Path.GetFileName(_path)}.previous");
+        var copy = Enumerable
+            .Range(1, int.MaxValue - 1)
+            .Select(n => n == 1 ? name : $"{name}.{n}")
+            .First(path => !Path.Exists(path));
+        try
+        {
+            File.Copy(_path, copy, overwrite: false);
+            return copy;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new IOException(
+                $"it may have changes of your site, and {copy} cannot be written; move it away first",
+                e
+            );
+        }
+    }
+}
