@@ -1,6 +1,6 @@
 using Refit;
 
-namespace ClustermgrExporter.Alerting;
+namespace ClustermgrExporter.AlertSending;
 
 internal interface IAlertmanagerApi
 {

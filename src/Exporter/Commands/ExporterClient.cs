@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;

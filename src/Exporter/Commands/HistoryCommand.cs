@@ -1,7 +1,7 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Api;
 

@@ -1,7 +1,7 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands;
@@ -46,9 +46,9 @@ internal static partial class RunbookCommand
             {
                 var isChinese = values.Word(language) == "zh";
                 var requested = values.Parse.GetValue(name) ?? "";
-                var title = requested.StartsWith(DirectRules.Prefix, StringComparison.OrdinalIgnoreCase)
+                var title = requested.StartsWith(BuiltInRules.Prefix, StringComparison.OrdinalIgnoreCase)
                     ? requested
-                    : DirectRules.Prefix + requested;
+                    : BuiltInRules.Prefix + requested;
                 var isTicket = title.Equals(CompactRules.TicketAlert, StringComparison.OrdinalIgnoreCase);
                 if (requested.Length > 0 && !isTicket && !entries.Value.ContainsKey(title))
                 {
@@ -80,7 +80,7 @@ internal static partial class RunbookCommand
         );
     }
 
-    private static string GetName(string title) => title[DirectRules.Prefix.Length..];
+    private static string GetName(string title) => title[BuiltInRules.Prefix.Length..];
 
     /// <summary>Appends the sections of the operations guide that the runbook entry links to.</summary>
     private static string AddOperations(string entry) =>

@@ -1,10 +1,13 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine.PromQl;
+using ClustermgrExporter.RuleEvaluation;
+using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.SavedState;
+using ClustermgrExporter.Verdicts;
 using Microsoft.Extensions.Hosting;
 
 namespace ClustermgrExporter.Alerting;
@@ -14,8 +17,7 @@ namespace ClustermgrExporter.Alerting;
 /// scraped.</summary>
 internal sealed class RuleMonitor : BackgroundService
 {
-    /// <summary>The evaluation interval of all rules; it equals that of the paging group in the rules file.</summary>
-    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Interval = ClusterRuleEvaluator.Interval;
 
     /// <summary>How often changed clusters get a preview of their alerts between regular evaluations.</summary>
     private static readonly TimeSpan PreviewInterval = TimeSpan.FromSeconds(1);

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Documents;
 

@@ -5,7 +5,7 @@ using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Documents;
 

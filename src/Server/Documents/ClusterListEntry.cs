@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Documents;
 

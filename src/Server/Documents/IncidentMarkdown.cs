@@ -1,6 +1,6 @@
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Documents;
 

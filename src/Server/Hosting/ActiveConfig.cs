@@ -5,7 +5,7 @@ using ClustermgrExporter.Discovery;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Storage;
 using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Web.Access;
+using ClustermgrExporter.Web.Authentication;
 
 namespace ClustermgrExporter.Hosting;
 
@@ -108,7 +108,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
     }
 
     /// <summary>Reloads the web configuration file, if there is one, when it changes and on every reload.</summary>
-    public void WatchWebConfig(string? file, AccessGate access)
+    public void WatchWebConfig(string? file, AuthenticationGate access)
     {
         if (file is not null)
         {
@@ -326,7 +326,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
             }
         );
 
-    private ReloadResult ReadWeb(string file, AccessGate access)
+    private ReloadResult ReadWeb(string file, AuthenticationGate access)
     {
         var read = WebConfigReader.Load(file, _time);
         if (read.Config is not { } config)

@@ -1,5 +1,5 @@
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Hosting;
 

@@ -2,9 +2,10 @@ using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Timing;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Polling.Saved;
+using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Storage;
 using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;
@@ -26,7 +27,7 @@ internal sealed class ExporterParts : IAsyncDisposable
         _time = new(time);
         Telemetry = new(() => Config!.State, () => ProcessReading.Read())
         {
-            RulesVersion = DirectRules.LoadShipped().Version,
+            RulesVersion = BuiltInRules.LoadShipped().Version,
             FindProblems = FindProblems,
         };
         var metrics = new ExporterMetrics(Telemetry, time);

@@ -2,7 +2,7 @@ using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web;
-using ClustermgrExporter.Web.Access;
+using ClustermgrExporter.Web.Authentication;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ClustermgrExporter.Hosting;
@@ -43,7 +43,7 @@ internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup
             ReadFiles = reload,
             Alerting = alerting,
         };
-        var access = new AccessGate(web ?? WebConfig.None, options.HealthWithoutAuth);
+        var access = new AuthenticationGate(web ?? WebConfig.None, options.HealthWithoutAuth);
         var server = await ExporterServer.StartAsync(
             options,
             services => services.AddExporter(_ => setup, hasStorage: options.StoragePath is not null),

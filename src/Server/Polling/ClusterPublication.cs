@@ -1,7 +1,8 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Sources;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Polling;
 

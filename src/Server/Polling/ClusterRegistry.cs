@@ -4,9 +4,10 @@ using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Hosts;
 using ClustermgrExporter.Access;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Logging;
-using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Polling.Saved;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Polling;
 

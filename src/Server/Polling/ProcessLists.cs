@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Sources;

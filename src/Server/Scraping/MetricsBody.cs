@@ -1,6 +1,6 @@
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Exposition.Families;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Scraping;
 

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Telemetry;
 

@@ -1,6 +1,7 @@
 using ClustermgrExporter.Exposition;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Verdicts;
 using Microsoft.Extensions.Primitives;
 
 namespace ClustermgrExporter.Web;

@@ -1,6 +1,6 @@
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Web.Access;
+using ClustermgrExporter.Web.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -58,7 +58,7 @@ internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
     public static async Task<ExporterServer> StartAsync(
         ServerOptions options,
         Action<IServiceCollection> addServices,
-        AccessGate access,
+        AuthenticationGate access,
         int maxConnections,
         ILogger log
     )
@@ -103,7 +103,12 @@ internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
         await running.DisposeAsync();
     }
 
-    private static void Listen(KestrelServerOptions options, ServerOptions server, AccessGate access, int connections)
+    private static void Listen(
+        KestrelServerOptions options,
+        ServerOptions server,
+        AuthenticationGate access,
+        int connections
+    )
     {
         var limit = new ConnectionLimit(connections);
         options.Limits.MaxConcurrentConnections = connections + MaxClosingConnections;

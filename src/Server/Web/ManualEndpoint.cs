@@ -2,6 +2,7 @@ using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Html;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;

@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.IO.Pipelines;
 using ClustermgrExporter.Exposition;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.Scraping;
 using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web;
 

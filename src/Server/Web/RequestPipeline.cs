@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Web.Access;
+using ClustermgrExporter.Web.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Prometheus;
 using Serilog.AspNetCore;
@@ -18,7 +18,7 @@ internal static class RequestPipeline
         WebEndpoints site,
         ExporterTelemetry telemetry,
         ILogger log,
-        AccessGate access,
+        AuthenticationGate access,
         string prefix
     )
     {

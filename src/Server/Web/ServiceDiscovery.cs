@@ -1,8 +1,4 @@
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Analysis.Hosts;
-using Clustermgr.Sources;
-using Clustermgr.Sources.Hosts;
-using Clustermgr.Sources.Services;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Api;

@@ -1,7 +1,8 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web;

@@ -3,9 +3,10 @@ using Clustermgr.Collection;
 using Clustermgr.Timing;
 using ClustermgrExporter.Benchmarks.Micro;
 using ClustermgrExporter.Exposition;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
 using ClustermgrExporter.Scraping;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Benchmarks.Checking;

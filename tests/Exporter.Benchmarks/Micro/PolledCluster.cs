@@ -3,8 +3,8 @@ using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Sources;
 using Clustermgr.Timing;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Benchmarks.Micro;
 

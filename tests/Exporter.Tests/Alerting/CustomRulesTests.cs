@@ -28,7 +28,7 @@ public sealed class CustomRulesTests : IDisposable
         var (rules, problems) = Parse(RuleProfile.Classic.ReadRules());
         Assert.Empty(problems.Warnings);
         Assert.Empty(problems.Errors);
-        Assert.Equal(DirectRules.LoadShipped().All.Length, rules.All.Length);
+        Assert.Equal(BuiltInRules.LoadShipped().All.Length, rules.All.Length);
     }
 
     [Theory]
@@ -141,8 +141,8 @@ public sealed class CustomRulesTests : IDisposable
     {
         var (rules, problems) = Parse($"{Head}{OurRule}  - alert: Own\n    expr: {expression}\n");
         Assert.Empty(problems.Warnings);
-        Assert.Equal("Own", Assert.Single(DirectRules.SelectExporterRules(rules).All).Name);
-        Assert.Equal("ClustermgrMemberDown", Assert.Single(DirectRules.SelectClusterRules(rules).All).Name);
+        Assert.Equal("Own", Assert.Single(BuiltInRules.SelectExporterRules(rules).All).Name);
+        Assert.Equal("ClustermgrMemberDown", Assert.Single(BuiltInRules.SelectClusterRules(rules).All).Name);
     }
 
     /// <summary>Prometheus also fails the rule and raises neither alert.</summary>
@@ -186,8 +186,8 @@ public sealed class CustomRulesTests : IDisposable
                 + "  - alert: Own\n    expr: site:build == 1\n"
         );
         Assert.Empty(problems.Warnings);
-        Assert.Equal(["site:build", "Own"], DirectRules.SelectExporterRules(rules).All.Select(rule => rule.Name));
-        Assert.Equal("ClustermgrMemberDown", Assert.Single(DirectRules.SelectClusterRules(rules).All).Name);
+        Assert.Equal(["site:build", "Own"], BuiltInRules.SelectExporterRules(rules).All.Select(rule => rule.Name));
+        Assert.Equal("ClustermgrMemberDown", Assert.Single(BuiltInRules.SelectClusterRules(rules).All).Name);
     }
 
     [Fact]
@@ -268,7 +268,7 @@ public sealed class CustomRulesTests : IDisposable
         var config = ConfigLoader.Load(file, new Dictionary<string, string>()).Config!;
 
         var result = ClusterRuleEvaluator.EvaluateOnce(
-            DirectRules.Load(config, out _),
+            BuiltInRules.Load(config, out _),
             ClusterDiagram.Cluster("1L 2 3x")
         );
 

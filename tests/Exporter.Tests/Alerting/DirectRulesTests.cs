@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Tests.Alerting;
 
 /// <summary>Tests which alerts the exporter sends to Alertmanager itself, and which PromQL and template features its
 /// rule evaluator supports.</summary>
-public sealed class DirectRulesTests
+public sealed class BuiltInRulesTests
 {
     [Fact]
     public void ExporterSendsEveryAlertExceptThoseDocumentedAsNotSent()
@@ -14,14 +14,14 @@ public sealed class DirectRulesTests
             .Matches(block, @"^\| (Clustermgr\w+) \|", RegexOptions.Multiline)
             .Select(row => row.Groups[1].Value);
         Assert.Equal(
-            DirectRules.LoadShipped().All.Where(rule => rule.Traits.NeedsPrometheus).Select(rule => rule.Name),
+            BuiltInRules.LoadShipped().All.Where(rule => rule.Traits.NeedsPrometheus).Select(rule => rule.Name),
             named
         );
 
-        var shipped = DirectRules.LoadShipped();
-        var sent = DirectRules
+        var shipped = BuiltInRules.LoadShipped();
+        var sent = BuiltInRules
             .SelectClusterRules(shipped)
-            .All.Concat(DirectRules.SelectExporterRules(shipped).All)
+            .All.Concat(BuiltInRules.SelectExporterRules(shipped).All)
             .Where(rule => rule.IsAlert)
             .Select(rule => rule.Name);
         Assert.Equal(
@@ -39,7 +39,7 @@ public sealed class DirectRulesTests
                 "ClustermgrWatchdog",
                 "clustermgr:url",
             ],
-            DirectRules.SelectExporterRules(shipped).All.Select(rule => rule.Name).Order(StringComparer.Ordinal)
+            BuiltInRules.SelectExporterRules(shipped).All.Select(rule => rule.Name).Order(StringComparer.Ordinal)
         );
     }
 }

@@ -18,7 +18,7 @@ public sealed class NewerRulesTests
 
         var rules = CustomRules.Parse(Edit(old, edited), problems);
 
-        Assert.Equal(DirectRules.LoadShipped().All.Length, rules.All.Length);
+        Assert.Equal(BuiltInRules.LoadShipped().All.Length, rules.All.Length);
         Assert.Contains("_future", Assert.Single(problems.ToResult(null).Warnings), StringComparison.Ordinal);
         var result = ClusterRuleEvaluator.EvaluateOnce(rules, ClusterDiagram.Cluster("1L 2x 3x"));
         Assert.Contains("QuorumLost", result.Alerts.Select(alert => alert.Name));

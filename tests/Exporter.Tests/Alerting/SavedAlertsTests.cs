@@ -33,7 +33,7 @@ public sealed class SavedAlertsTests
         var asked = new List<string>();
 
         saved.Restore(
-            DirectRules.LoadShipped(),
+            BuiltInRules.LoadShipped(),
             new SampleTimes(),
             name =>
             {

@@ -160,7 +160,7 @@ public sealed partial class CoverageTests
                     ["""clustermgr_exporter_build_info{job="j",instance="old"}"""] = "1",
                     ["""clustermgr_exporter_build_info{job="j",instance="new"}"""] = "1",
                     ["""clustermgr_exporter_rules_version{job="j",instance="new"}"""] =
-                        $"{DirectRules.LoadShipped().Version}",
+                        $"{BuiltInRules.LoadShipped().Version}",
                     ["""clustermgr_up{job="j",instance="new",cluster="prod",member="a"}"""] = "1",
                     [$$"""clustermgr_up{job="j",instance="old",cluster="prod",member="{{member}}"}"""] = "1",
                 }

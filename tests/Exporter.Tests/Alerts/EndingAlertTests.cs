@@ -38,7 +38,7 @@ public sealed class EndingAlertTests
             () => new SimulatorHandler([cluster], fixture.Clock),
             fixture.Clock
         );
-        var rules = DirectRules.SelectClusterRules(DirectRules.LoadShipped());
+        var rules = BuiltInRules.SelectClusterRules(BuiltInRules.LoadShipped());
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
         var outdated = new List<string>();

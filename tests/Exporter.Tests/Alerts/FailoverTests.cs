@@ -29,7 +29,7 @@ public sealed class FailoverTests
             () => new SimulatorHandler([cluster], fixture.Clock),
             fixture.Clock
         );
-        var rules = DirectRules.SelectClusterRules(DirectRules.LoadShipped());
+        var rules = BuiltInRules.SelectClusterRules(BuiltInRules.LoadShipped());
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
         var shown = new HashSet<string>(StringComparer.Ordinal);

@@ -1,3 +1,5 @@
+using ClustermgrExporter.RuleFiles;
+
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>Checks that incidents raise the same alerts however the exporters are deployed.</summary>
@@ -197,7 +199,7 @@ public sealed class VariantTests
 
         var timeline = Matrix
             .Alone(Incidents.Named("a-partitioned-member-is-stopped"))
-            .Evaluate(ClustermgrExporter.Alerting.AlertRules.Parse(rules, "rules"));
+            .Evaluate(ClustermgrExporter.RuleFiles.AlertRules.Parse(rules, "rules"));
 
         Assert.Contains("MemberStillDown", timeline.Alerts);
     }

@@ -28,7 +28,7 @@ public sealed class StatusScenarioTests
             () => new SimulatorHandler([cluster], fixture.Clock),
             fixture.Clock
         );
-        var rules = DirectRules.SelectClusterRules(DirectRules.LoadShipped());
+        var rules = BuiltInRules.SelectClusterRules(BuiltInRules.LoadShipped());
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(rules, times, null);
         scenario?.Play(cluster);
@@ -268,7 +268,7 @@ public sealed class StatusScenarioTests
     [Fact]
     public void TicketAboutTheExporterDoesNotMakeTheClusterUnhealthy()
     {
-        var report = Healthy() with { Alerts = Alert("RulesOutdated", DirectRules.AllClusters, "warning") };
+        var report = Healthy() with { Alerts = Alert("RulesOutdated", BuiltInRules.AllClusters, "warning") };
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.Equal("healthy", report.Verdict.Text);
     }

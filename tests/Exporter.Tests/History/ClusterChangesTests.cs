@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using static Clustermgr.Tests.Analysis.Cluster;
 
 namespace ClustermgrExporter.Tests.History;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Polling;
-
 namespace ClustermgrExporter.Tests.History;
 
 public sealed class FaultFileTests

@@ -1,5 +1,5 @@
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Web.Html;
 

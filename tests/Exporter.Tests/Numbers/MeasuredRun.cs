@@ -1,5 +1,5 @@
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Tests.Alerts;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Explored;

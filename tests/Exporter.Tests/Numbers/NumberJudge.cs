@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrSimulator.Access;
 
 namespace ClustermgrExporter.Tests.Numbers;

@@ -1,5 +1,5 @@
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Tests.Explored;
 using ClustermgrExporter.Web.Api;
 using ClustermgrExporter.Web.Html;

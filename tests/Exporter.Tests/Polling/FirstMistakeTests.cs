@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Tests.Polling;
 

@@ -1,5 +1,5 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Tests.Admin;
 
 namespace ClustermgrExporter.Tests.Polling;

@@ -180,7 +180,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         };
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(
-            DirectRules.SelectClusterRules(DirectRules.LoadShipped()),
+            BuiltInRules.SelectClusterRules(BuiltInRules.LoadShipped()),
             times,
             null
         );

@@ -118,7 +118,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
             .Min(match => int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture));
 
         Assert.True(
-            demanded >= needed && DirectRules.LoadShipped().Version >= demanded,
+            demanded >= needed && BuiltInRules.LoadShipped().Version >= demanded,
             $"raise the version in ExporterOutdated and RulesOutdated to {needed}: {string.Join(", ", added)}"
         );
     }

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>Evaluates the shipped alert rules on the result of a single poll.</summary>
 internal static class Evaluation
 {
-    private static readonly AlertRules Rules = DirectRules.LoadShipped();
+    private static readonly AlertRules Rules = BuiltInRules.LoadShipped();
 
     public static ClusterStatus Evaluated(this ClusterAnalysis analysis) =>
         new(analysis) { Evaluated = ClusterRuleEvaluator.EvaluateOnce(Rules, analysis) };

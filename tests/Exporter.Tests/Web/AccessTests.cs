@@ -4,7 +4,7 @@ using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using ClustermgrExporter.Logging;
-using ClustermgrExporter.Web.Access;
+using ClustermgrExporter.Web.Authentication;
 using Serilog.Core;
 using Serilog.Events;
 
@@ -72,7 +72,7 @@ public sealed class AccessTests : IDisposable
         Write("server", "localhost");
         var lines = new FormattedLines();
         await using var log = LoggingSetup.Configure(LogEventLevel.Debug).WriteTo.Sink(lines).CreateLogger();
-        var access = new AccessGate(
+        var access = new AuthenticationGate(
             Config("tls_server_config: { cert_file: server.crt, key_file: server.key }"),
             false
         );
@@ -204,7 +204,7 @@ public sealed class AccessTests : IDisposable
         Assert.True(scraper.IsCompleted);
         Assert.Equal(Accepted, await scraper);
         var all = await Task.WhenAll(flood);
-        Assert.InRange(all.Count(login => login == ClustermgrExporter.Web.Access.LoginResult.Busy), 100, 136);
+        Assert.InRange(all.Count(login => login == ClustermgrExporter.Web.Authentication.LoginResult.Busy), 100, 136);
         Assert.DoesNotContain(Accepted, all);
     }
 
@@ -371,7 +371,7 @@ public sealed class AccessTests : IDisposable
     {
         Write("server", "localhost", "127.0.0.1");
         const string Yaml = "tls_server_config: { cert_file: server.crt, key_file: server.key }";
-        var access = new AccessGate(Config(Yaml), healthWithoutAuth: false);
+        var access = new AuthenticationGate(Config(Yaml), healthWithoutAuth: false);
         await using var site = await StatusSite.StartAsync(Polled(), access: access);
         var serials = new HashSet<string>();
         var failed = 0;
@@ -411,19 +411,19 @@ public sealed class AccessTests : IDisposable
         var tls = Config("tls_server_config: { cert_file: server.crt, key_file: server.key }");
         Assert.Equal(
             "TLS cannot be enabled at runtime; restart the exporter",
-            new AccessGate(plain, false).Validate(tls)
+            new AuthenticationGate(plain, false).Validate(tls)
         );
         Assert.Equal(
             "TLS cannot be disabled at runtime; restart the exporter",
-            new AccessGate(tls, false).Validate(plain)
+            new AuthenticationGate(tls, false).Validate(plain)
         );
-        Assert.Equal("", new AccessGate(tls, false).Validate(tls));
+        Assert.Equal("", new AuthenticationGate(tls, false).Validate(tls));
         var users = Config($"basic_auth_users: {{ alice: {PasswordHash} }}");
         Assert.Equal(
             "passwords cannot be disabled at runtime; restart the exporter",
-            new AccessGate(users, false).Validate(Config(""))
+            new AuthenticationGate(users, false).Validate(Config(""))
         );
-        Assert.Equal("", new AccessGate(plain, false).Validate(users));
+        Assert.Equal("", new AuthenticationGate(plain, false).Validate(users));
     }
 
     /// <summary>A file that is read while it is being written may lack its last keys.</summary>
@@ -443,7 +443,7 @@ public sealed class AccessTests : IDisposable
             "basic_auth_users:",
             $"  alice: {PasswordHash}",
         ];
-        var gate = new AccessGate(Config(string.Join('\n', lines)), false);
+        var gate = new AuthenticationGate(Config(string.Join('\n', lines)), false);
 
         for (var kept = 3; kept < lines.Length - 1; kept++)
         {
@@ -453,7 +453,7 @@ public sealed class AccessTests : IDisposable
                 StringComparison.Ordinal
             );
         }
-        var open = new AccessGate(Config(string.Join('\n', lines[..6])), false);
+        var open = new AuthenticationGate(Config(string.Join('\n', lines[..6])), false);
         Assert.Equal(
             [
                 "the check of client certificates cannot be disabled at runtime; restart the exporter",
@@ -465,8 +465,8 @@ public sealed class AccessTests : IDisposable
         );
     }
 
-    private const LoginResult Accepted = ClustermgrExporter.Web.Access.LoginResult.Accepted,
-        Refused = ClustermgrExporter.Web.Access.LoginResult.Refused;
+    private const LoginResult Accepted = ClustermgrExporter.Web.Authentication.LoginResult.Accepted,
+        Refused = ClustermgrExporter.Web.Authentication.LoginResult.Refused;
 
     private static async Task<LoginResult> LogInAsync(
         PasswordCheck check,
@@ -501,7 +501,7 @@ public sealed class AccessTests : IDisposable
     }
 
     private Task<StatusSite> SiteAsync(string yaml, bool openHealth = false) =>
-        StatusSite.StartAsync(Polled(), access: new AccessGate(Config(yaml), openHealth));
+        StatusSite.StartAsync(Polled(), access: new AuthenticationGate(Config(yaml), openHealth));
 
     private HttpClient Client(
         StatusSite site,

@@ -30,7 +30,7 @@ public sealed class MessageTests
     {
         IEnumerable<Message> messages =
         [
-            .. DirectRules
+            .. BuiltInRules
                 .LoadShipped()
                 .All.Where(rule => rule.IsAlert)
                 .Select(rule => Message.ForAlert(rule.ShortName, "", "")),

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web;
-using ClustermgrExporter.Web.Access;
+using ClustermgrExporter.Web.Authentication;
 using Microsoft.Extensions.DependencyInjection;
 using Serilog.Core;
 using Serilog.Events;
@@ -41,7 +41,7 @@ public sealed class SignalTests
         await using var server = await ExporterServer.StartAsync(
             options,
             services => services.AddSingleton(site).AddSingleton(telemetry),
-            new AccessGate(WebConfig.None, healthWithoutAuth: false),
+            new AuthenticationGate(WebConfig.None, healthWithoutAuth: false),
             DescriptorBudget.MaxScrapes,
             log
         );

@@ -2,7 +2,7 @@ using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web;
-using ClustermgrExporter.Web.Access;
+using ClustermgrExporter.Web.Authentication;
 using Microsoft.Extensions.DependencyInjection;
 using Serilog.Core;
 
@@ -75,7 +75,7 @@ internal sealed class StatusSite : IAsyncDisposable
         PollingFixture polled,
         double seconds = 20,
         Logger? log = null,
-        AccessGate? access = null,
+        AuthenticationGate? access = null,
         ServerOptions? options = null,
         Func<Task<bool>>? reload = null,
         AlertingView? alerting = null
@@ -100,7 +100,7 @@ internal sealed class StatusSite : IAsyncDisposable
             await ExporterServer.StartAsync(
                 options,
                 services => services.AddSingleton(site).AddSingleton(telemetry),
-                access ?? new AccessGate(WebConfig.None, healthWithoutAuth: false),
+                access ?? new AuthenticationGate(WebConfig.None, healthWithoutAuth: false),
                 options.MaxConnections ?? DescriptorBudget.MaxScrapes,
                 log ?? Logger.None
             ),

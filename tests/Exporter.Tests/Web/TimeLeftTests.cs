@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web.Html;
 

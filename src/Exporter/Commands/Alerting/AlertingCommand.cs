@@ -1,8 +1,8 @@
 using Clustermgr.Admin;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Commands.Alerting;
 
@@ -74,7 +74,7 @@ internal static class AlertingCommand
             session.Fail(loaded.Errors.DefaultIfEmpty($"{file} has no alerting; exporter.example.yaml shows it"));
             return ExitCodes.Failed;
         }
-        severity = GetLabel(severity, DirectRules.Load(loaded.Config!, out _));
+        severity = GetLabel(severity, BuiltInRules.Load(loaded.Config!, out _));
         KeyValuePair<string, string>[] own =
         [
             new("alertname", Name),

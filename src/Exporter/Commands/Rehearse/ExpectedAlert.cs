@@ -1,6 +1,6 @@
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,6 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Telemetry;
 using Serilog.Core;

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting;
+using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Terminal;
 using ClustermgrSimulator.Scenarios;
 

@@ -1,8 +1,9 @@
 using Clustermgr.Analysis;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
+using ClustermgrExporter.RuleEvaluation;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
@@ -11,7 +12,7 @@ namespace ClustermgrExporter.Commands.Rehearse;
 /// <param name="page">The exporter's URL for links in alerts; null for no links.</param>
 internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
 {
-    public static readonly TimeSpan Interval = RuleMonitor.Interval;
+    public static readonly TimeSpan Interval = ClusterRuleEvaluator.Interval;
 
     private readonly SampleTimes _times = new();
     private ClusterRuleEvaluator? _evaluator;
@@ -24,7 +25,7 @@ internal sealed class RehearsedRules(RehearsedSite site, Uri? page = null)
         DateTimeOffset now
     )
     {
-        _evaluator ??= new(DirectRules.SelectClusterRules(site.Rules), _times, null)
+        _evaluator ??= new(BuiltInRules.SelectClusterRules(site.Rules), _times, null)
         {
             Site = SiteGlobals.Create(site.Alerting, page),
         };

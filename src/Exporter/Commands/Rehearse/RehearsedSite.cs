@@ -1,8 +1,8 @@
 using Clustermgr.Configuration;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
@@ -25,7 +25,7 @@ internal sealed record RehearsedSite(AlertRules Rules, AlertingConfig Alerting, 
             return null;
         }
         return new(
-            DirectRules.Load(config, out _),
+            BuiltInRules.Load(config, out _),
             loaded.Alerting ?? new AlertingConfig { Alertmanagers = [] },
             config.Links.Exporter
         );

@@ -1,5 +1,5 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting.Editing;
+using ClustermgrExporter.RuleFiles.Editing;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting.Editing;
+using ClustermgrExporter.RuleFiles.Editing;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

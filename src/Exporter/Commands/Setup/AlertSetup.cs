@@ -1,8 +1,8 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -20,7 +20,7 @@ internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<U
     public static AlertSetup FromConfig(ExporterConfig config, AlertingConfig? alerting)
     {
         var external = alerting?.ExternalLabels ?? ImmutableSortedDictionary<string, string>.Empty;
-        var rules = DirectRules.Load(config, out _);
+        var rules = BuiltInRules.Load(config, out _);
         return new(
             [
                 .. from rule in rules.All
@@ -38,7 +38,7 @@ internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<U
         RuleProfile profile
     )
     {
-        var shortName = alert.Replace(DirectRules.Prefix, "", StringComparison.Ordinal);
+        var shortName = alert.Replace(BuiltInRules.Prefix, "", StringComparison.Ordinal);
         var name = LabelNames.ToSnakeCase(shortName);
         KeyValuePair<string, string>[] ofSeries = (profile.Shipped == RuleProfile.Classic, shortName) switch
         {

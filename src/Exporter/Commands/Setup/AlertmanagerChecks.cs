@@ -1,6 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 
 namespace ClustermgrExporter.Commands.Setup;
 

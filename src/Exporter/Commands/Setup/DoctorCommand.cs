@@ -1,9 +1,9 @@
 using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
+using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -86,7 +86,7 @@ internal static class DoctorCommand
                 alerts = await rules.RunAsync(
                     checks,
                     loaded,
-                    status?.RulesVersion ?? DirectRules.LoadShipped().Version
+                    status?.RulesVersion ?? BuiltInRules.LoadShipped().Version
                 );
             }
         });
@@ -94,7 +94,7 @@ internal static class DoctorCommand
         checks.Add(status is null ? [] : [CheckLinks(status, alerts)]);
 
         var sendsClassic =
-            loaded.Alerting is not null && DirectRules.Load(config, out _).Profile.Shipped == RuleProfile.Classic;
+            loaded.Alerting is not null && BuiltInRules.Load(config, out _).Profile.Shipped == RuleProfile.Classic;
         foreach (var (name, client) in site.ConnectAlertmanagers(alerts.Alertmanagers, session.Time))
         {
             using (client)

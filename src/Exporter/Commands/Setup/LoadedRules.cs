@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Editing;
+using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.RuleFiles.Editing;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -11,7 +11,7 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
 {
     private const string Link = "rules";
 
-    private readonly RuleProfile _configured = DirectRules.Load(config, out _).Profile;
+    private readonly RuleProfile _configured = BuiltInRules.Load(config, out _).Profile;
 
     private string Fix => $"load only the file that this command writes: {_configured.GetPrintCommand(configFile)}";
 
@@ -124,7 +124,7 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
         var actual = loaded.ConvertAll(rule => (Name: $"{rule["name"]}", Severity: GetSeverity(rule)));
         var expected = RuleTexts
             .ListAlerts(RuleTexts.GetConfigured(config))
-            .FindAll(alert => alert.Name.StartsWith(DirectRules.Prefix, StringComparison.Ordinal));
+            .FindAll(alert => alert.Name.StartsWith(BuiltInRules.Prefix, StringComparison.Ordinal));
         var missing = expected.Except(actual).OrderByDescending(IsPage).ToList();
         // A site may add alerts of its own, so only the built-in ones can be too many.
         var dropped = RuleTexts

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -34,7 +34,7 @@ internal sealed class PrometheusClient(ExporterAddress address, string flag) : I
             [
                 .. groups
                     .SelectMany(group => Items(group["rules"]))
-                    .Where(rule => $"{rule["name"]}".StartsWith(DirectRules.Prefix, StringComparison.Ordinal)),
+                    .Where(rule => $"{rule["name"]}".StartsWith(BuiltInRules.Prefix, StringComparison.Ordinal)),
             ]
             : null;
 

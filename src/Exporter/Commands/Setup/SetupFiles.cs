@@ -1,7 +1,7 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Commands.RulesAndDashboards;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Setup;
 

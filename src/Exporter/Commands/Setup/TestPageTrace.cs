@@ -3,8 +3,8 @@ using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Exposition.Families;
+using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -264,7 +264,7 @@ internal sealed class TestPageTrace(
     {
         var pages =
             from kind in Enum.GetNames<PageKind>()
-            select AlertSetup.GetLabels(DirectRules.Prefix + kind, server.Labels, RuleProfile.Compact);
+            select AlertSetup.GetLabels(BuiltInRules.Prefix + kind, server.Labels, RuleProfile.Compact);
         if (server.Status?.CheckGrouping(pages.Append(server.Labels)) is { } warning)
         {
             checks.Add(warning);

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.AlertSending;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,6 +1,6 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Status;

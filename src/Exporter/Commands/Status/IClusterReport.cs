@@ -1,5 +1,5 @@
 using Clustermgr.Analysis.Volumes;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Status;

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Status;

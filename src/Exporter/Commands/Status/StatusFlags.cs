@@ -1,6 +1,6 @@
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -10,9 +10,10 @@ using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Alerting;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Polling;
+using ClustermgrExporter.RuleEvaluation;
+using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Status;
 
@@ -36,7 +37,7 @@ internal sealed class StatusPoll(
 
     private static readonly TimeSpan SecondPollAfter = TimeSpan.FromSeconds(1);
 
-    private readonly AlertRules _rules = DirectRules.Load(config, out _);
+    private readonly AlertRules _rules = BuiltInRules.Load(config, out _);
     private readonly CollectorFactory _collectors = new(time, RequestLog.CreateObserver(log));
     private readonly ConcurrentDictionary<string, ImmutableDictionary<ulong, DiskProgress>> _progress = new(
         StringComparer.Ordinal

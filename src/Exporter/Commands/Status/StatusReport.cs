@@ -4,7 +4,7 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Status;

@@ -1,5 +1,5 @@
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

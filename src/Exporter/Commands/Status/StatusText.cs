@@ -1,6 +1,6 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling;
 using ClustermgrExporter.Terminal;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Status;

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Analysis.Incidents;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Status;

@@ -4,7 +4,7 @@ using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Sources;
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;

@@ -1,5 +1,5 @@
-using ClustermgrExporter.Alerting;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Api;
 

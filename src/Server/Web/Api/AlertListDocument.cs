@@ -1,4 +1,4 @@
-using ClustermgrExporter.Alerting;
+using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Web.Api;
@@ -12,7 +12,7 @@ internal sealed record AlertListDocument(string? At, bool? Sends, ImmutableArray
         Alerts.Where(alert =>
             alert.Labels.All(label => label.Name != "cluster")
             || alert.Labels.Any(label =>
-                label.Name == "cluster" && (label.Value == cluster || label.Value == DirectRules.AllClusters)
+                label.Name == "cluster" && (label.Value == cluster || label.Value == BuiltInRules.AllClusters)
             )
         );
 

@@ -4,6 +4,7 @@ using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Reports;
 using Microsoft.AspNetCore.Http.Features;
 

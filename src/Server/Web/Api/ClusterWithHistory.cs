@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Api;
 

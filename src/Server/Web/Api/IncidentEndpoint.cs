@@ -1,6 +1,6 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
 
 namespace ClustermgrExporter.Web.Api;
 

@@ -1,7 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

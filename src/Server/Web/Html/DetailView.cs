@@ -1,7 +1,7 @@
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,8 +1,8 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

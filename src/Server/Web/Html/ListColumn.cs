@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web.Html;

@@ -1,5 +1,5 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

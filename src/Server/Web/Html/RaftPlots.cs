@@ -1,5 +1,5 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -3,7 +3,7 @@ using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Web.Html;
 

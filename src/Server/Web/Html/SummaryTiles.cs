@@ -8,7 +8,7 @@ using Clustermgr.Sources;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling.History;
+using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web.Reports;

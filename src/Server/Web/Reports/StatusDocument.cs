@@ -2,7 +2,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Documents;
-using ClustermgrExporter.Polling;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web.Reports;

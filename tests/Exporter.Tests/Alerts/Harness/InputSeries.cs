@@ -222,11 +222,11 @@ internal sealed class InputSeries(TimeSpan interval)
             rules,
             times =>
             {
-                var exporter = new ClusterRuleEvaluator(DirectRules.SelectExporterRules(rules), times, null, rules);
+                var exporter = new ClusterRuleEvaluator(BuiltInRules.SelectExporterRules(rules), times, null, rules);
                 var evaluators = new Dictionary<string, ClusterRuleEvaluator> { [""] = exporter };
                 foreach (var cluster in clusters)
                 {
-                    evaluators.Add(cluster, new(DirectRules.SelectClusterRules(rules), times, exporter));
+                    evaluators.Add(cluster, new(BuiltInRules.SelectClusterRules(rules), times, exporter));
                 }
                 return evaluators;
             },

@@ -26,7 +26,7 @@ internal static class Matrix
 
     public static ImmutableSortedSet<string> TicketNames { get; } =
     [
-        .. from rule in DirectRules.SelectClusterRules(Rules).All
+        .. from rule in BuiltInRules.SelectClusterRules(Rules).All
         where rule.IsAlert && rule.Traits.IsDeliveredAsTicket(Rules.GetSeverity(rule.Severity))
         select rule.ShortName,
     ];

@@ -151,7 +151,7 @@ internal sealed class SimulatedExporter
             () => _state with { LastReloadSuccessful = ConfigLoaded, Share = Share },
             () => Samples.Process
         );
-        _telemetry.RulesVersion = RulesVersion ?? DirectRules.LoadShipped().Version;
+        _telemetry.RulesVersion = RulesVersion ?? BuiltInRules.LoadShipped().Version;
         _telemetry.CertificateExpiry = () => CertificateExpiresAt;
         _telemetry.FindProblems = () =>
             StorageProblem is null ? Registry.FindProblems() : [("storage", StorageProblem)];

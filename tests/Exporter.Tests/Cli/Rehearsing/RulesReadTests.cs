@@ -9,7 +9,7 @@ public sealed class RulesReadTests
     [Fact]
     public void ExpectedAlertsHaveNotificationTimesAndAreMarkedWhenInhibited()
     {
-        var rules = DirectRules.LoadShipped().All.Where(rule => rule.IsAlert).ToDictionary(rule => rule.ShortName);
+        var rules = BuiltInRules.LoadShipped().All.Where(rule => rule.IsAlert).ToDictionary(rule => rule.ShortName);
         var expected = ExpectedAlert.FromFirings(
             [
                 Fire(rules["NoLeader"], "1:26"),

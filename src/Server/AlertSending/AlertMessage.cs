@@ -1,0 +1,65 @@
+using System.Net.Http.Headers;
+using System.Text.Json.Nodes;
+
+namespace ClustermgrExporter.AlertSending;
+
+/// <param name="EndsAt">When the alert resolved or, while it fires, when it expires unless it is resent.</param>
+/// <param name="GeneratorUrl">A link to the cluster's status page; empty if there is none.</param>
+internal sealed record AlertMessage(
+    ImmutableArray<KeyValuePair<string, string>> Labels,
+    ImmutableArray<KeyValuePair<string, string>> Annotations,
+    DateTimeOffset StartsAt,
+    DateTimeOffset EndsAt,
+    bool Resolved,
+    string GeneratorUrl = ""
+)
+{
+    public string Key { get; } = string.Join('\u001f', Labels.Select(label => $"{label.Key}={label.Value}"));
+
+    public string Cluster => Labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";
+
+    public string Summary => Annotations.FirstOrDefault(text => text.Key == "summary").Value ?? "";
+
+    public Sending Sending { get; init; }
+
+    /// <summary>Whether the alert is renewed only just before it expires.</summary>
+    public bool IsRenewedLate { get; init; }
+
+    /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
+    public bool IsUnconfirmed { get; init; }
+
+    /// <summary>Converts the times to Alertmanager's clock, which alone decides whether an alert has ended. It
+    /// rejects an alert that ends before it starts, as happens if this clock was set back.</summary>
+    public AlertMessage ToClock(DateTimeOffset nowThere, DateTimeOffset nowHere)
+    {
+        var (starts, ends) = (StartsAt + (nowThere - nowHere), EndsAt + (nowThere - nowHere));
+        ends = Resolved && ends > nowThere ? nowThere : ends;
+        return this with { StartsAt = starts < ends ? starts : ends, EndsAt = ends };
+    }
+
+    /// <summary>Creates the request body for POST /api/v2/alerts.</summary>
+    public static HttpContent CreateContent(IEnumerable<AlertMessage> messages) =>
+        new StringContent(
+            new JsonArray([.. messages.Select(message => message.ToJson())]).ToJsonString(),
+            new MediaTypeHeaderValue("application/json")
+        );
+
+    private JsonObject ToJson()
+    {
+        var json = new JsonObject
+        {
+            ["labels"] = ToJson(Labels),
+            ["annotations"] = ToJson(Annotations),
+            ["startsAt"] = JsonText.FormatTime(StartsAt),
+            ["endsAt"] = JsonText.FormatTime(EndsAt),
+        };
+        if (GeneratorUrl.Length > 0)
+        {
+            json["generatorURL"] = GeneratorUrl;
+        }
+        return json;
+    }
+
+    private static JsonObject ToJson(ImmutableArray<KeyValuePair<string, string>> pairs) =>
+        new(pairs.Select(pair => KeyValuePair.Create(pair.Key, (JsonNode?)pair.Value)));
+}

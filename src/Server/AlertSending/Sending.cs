@@ -1,0 +1,13 @@
+namespace ClustermgrExporter.AlertSending;
+
+/// <summary>When the exporter sends a firing alert.</summary>
+internal enum Sending
+{
+    Always,
+
+    /// <summary>The alert is renewed if it is open in Alertmanager, but wakes nobody otherwise.</summary>
+    WhileOpen,
+
+    /// <summary>Prometheus sends the alert.</summary>
+    Never,
+}

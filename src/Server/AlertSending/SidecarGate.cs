@@ -1,0 +1,84 @@
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Sidecars;
+
+namespace ClustermgrExporter.AlertSending;
+
+/// <summary>Decides which alerts a sidecar may open and resolve. Alertmanager takes no vote: any sender opens or
+/// resolves an alert for all. The gate never lets an open alert expire.</summary>
+internal sealed class SidecarGate
+{
+    /// <summary>Without any answer for this long, the sidecar's own network may be down.</summary>
+    private const double BlackoutSeconds = 30;
+
+    /// <summary>Enough to poll the members and the other sidecars again, and to evaluate the rules.</summary>
+    private const double LookAgainSeconds = 30;
+
+    /// <summary>Enough for the hold-down of a page that only the blackout has caused.</summary>
+    private const double MaxWaitSeconds = 80;
+
+    private ClusterSnapshot? _snapshot;
+    private Phase _phase;
+    private double _phaseBegan;
+    private double _now;
+
+    /// <summary>Whether a page was ready to be sent when Alertmanager last answered.</summary>
+    private bool _hadPage;
+
+    private enum Phase
+    {
+        Steady,
+        Blackout,
+        LookingAgain,
+    }
+
+    /// <summary>False if a repeated "resolved" could end what another sidecar has opened since.</summary>
+    public bool RepeatsResolved => _snapshot!.Sidecars.All(peer => peer.Report is not null);
+
+    /// <param name="now">The monotonic time in seconds.</param>
+    /// <param name="answeredAt">The last evaluation that followed a successful request to Alertmanager.</param>
+    public void Advance(ClusterSnapshot snapshot, IEnumerable<Page> pages, double now, double answeredAt)
+    {
+        _hadPage = answeredAt >= now ? pages.Any(IsReady) : _hadPage;
+        var isDark = now - answeredAt >= BlackoutSeconds && snapshot.Sidecars.All(peer => peer.Report is null);
+        var next = _phase switch
+        {
+            Phase.Steady when isDark => Phase.Blackout,
+            Phase.Steady when _snapshot is { IsCutOff: true } && !snapshot.IsCutOff => Phase.LookingAgain,
+            Phase.Blackout when !isDark => Phase.LookingAgain,
+            // No new wait begins before the pages of this one are delivered, however often the link fails.
+            Phase.LookingAgain when isDark && !_hadPage => Phase.Blackout,
+            Phase.LookingAgain when answeredAt > _phaseBegan + MaxWaitSeconds => Phase.Steady,
+            _ => _phase,
+        };
+        _phaseBegan = next == _phase ? _phaseBegan : now;
+        (_snapshot, _phase, _now) = (snapshot, next, now);
+    }
+
+    public bool MayOpen(Page page) =>
+        IsReady(page) && HasWaited(page.State == PageState.Firing ? LookAgainSeconds : MaxWaitSeconds);
+
+    /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
+    public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
+
+    /// <summary>The last sidecar that sends an alert resolves it. If that one has died, the alert expires. A sidecar
+    /// that has given no report may be cut off, and send any alert, while its member does not answer.</summary>
+    public bool MayResolve(string key) =>
+        _snapshot!.Sidecars.All(peer =>
+            peer.LastReport is { } report
+                ? !report.Sending.Contains(key)
+                : peer.State == SidecarState.NeverSeen
+                    || _snapshot.Members.Any(member => member.Name == peer.Member && member.Up)
+        );
+
+    /// <summary>A sidecar without a vote may have resolved a page whose fault is gone, or that this one has only
+    /// restored. A renewal would reopen it.</summary>
+    public bool MayBeResolved(Page page) =>
+        (page.State == PageState.Recovering || !page.IsProven)
+        && _snapshot!.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
+
+    private static bool IsReady(Page page) => page is { IsProven: true, IsOverruled: false };
+
+    private bool HasWaited(double seconds) =>
+        _phase == Phase.Steady || (_phase == Phase.LookingAgain && _now - _phaseBegan >= seconds);
+}

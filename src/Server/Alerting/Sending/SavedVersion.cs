@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Alerting.Sending;
-
-internal sealed record SavedVersion(int Version);

@@ -1,0 +1,77 @@
+using System.Collections.Frozen;
+using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Verdicts;
+
+namespace ClustermgrExporter.History;
+
+/// <summary>Turns changes of the alert list into events for the log and the timeline.</summary>
+internal static class AlertChanges
+{
+    public static IEnumerable<ClusterChange> Between(AlertList? before, AlertList after)
+    {
+        var previous = GetLogged(before);
+        var current = GetLogged(after);
+        foreach (var (key, alert) in current.Where(entry => !previous.ContainsKey(entry.Key)))
+        {
+            var text = Message.ForAlert(alert.Name, alert.Sentence, alert.Subject);
+            yield return new(ClusterChange.Alert, alert.Name, true, text) { Part = key.Key };
+        }
+
+        foreach (var (key, alert) in previous.Where(entry => !current.ContainsKey(entry.Key)))
+        {
+            var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
+            var text = alert.FiresAt is null
+                ? UiMessages.AlertResolved(alert.Name, subject)
+                : UiMessages.AlertCleared(alert.Name, subject);
+            yield return new(ClusterChange.Alert, alert.Name, false, text) { Part = key.Key };
+        }
+    }
+
+    public static IEnumerable<ClusterChange> Between(PageList before, PageList after) =>
+        [
+            .. after
+                .Open.ExceptBy(before.Open.Select(page => page.Key), page => page.Key)
+                .Select(page => Create(page, isBad: true, UiMessages.PageOpened(page.Title))),
+            .. before
+                .Open.ExceptBy(after.Open.Select(page => page.Key), page => page.Key)
+                .Select(page => Create(page, isBad: false, UiMessages.PageResolved(page.Title))),
+        ];
+
+    private static ClusterChange Create(Page page, bool isBad, Message text) =>
+        new(ClusterChange.Alert, $"{page.Key.Kind}", isBad, text) { Part = page.Key.Subject };
+
+    /// <summary>Alerts that are logged only once they fire, because their cause is already logged as an event or
+    /// because every election makes them pending. All other alerts are logged as soon as they are pending.</summary>
+    private static readonly FrozenSet<string> LoggedWhenFiring = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "AnotherDiskBroken",
+        "ApplyStalled",
+        "ClientsCannotWrite",
+        "CommitWentBack",
+        "DiskBroken",
+        "LeaderDisagreement",
+        "LeaderFlapping",
+        "MemberAuthRefused",
+        "MemberDown",
+        "MemberForwarding",
+        "MemberIsolated",
+        "NoLeader",
+        "NoQuorumMargin",
+        "PeerLagging",
+        "PeerNotReplicating",
+        "QuorumLost",
+        "TaskSwitchIneffective",
+        "TaskSwitchOff",
+        "TermChurn",
+        "TransferStuck"
+    );
+
+    private static Dictionary<(string Name, string Key), Alert> GetLogged(AlertList? alerts) =>
+        (alerts?.Alerts ?? [])
+            // The changes of these pages are logged already.
+            .Where(alert => !(alerts!.Profile == RuleProfile.Compact && alert is { IsPage: true, PageKey: not null }))
+            .Where(alert => alert.IsFiring || !LoggedWhenFiring.Contains(alert.Name))
+            .ToDictionary(alert => (alert.Name, alert.Key));
+}

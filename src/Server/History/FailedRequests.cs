@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.History;
+
+internal sealed record FailedRequests(long Writes, long Reads);

@@ -1,0 +1,4 @@
+namespace ClustermgrExporter.History;
+
+/// <summary>The response of /api/v1/incidents, newest incident first.</summary>
+internal sealed record IncidentList(ImmutableArray<IncidentRecord> Incidents);

@@ -1,0 +1,303 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Access;
+using ClustermgrExporter.Verdicts;
+
+namespace ClustermgrExporter.History;
+
+/// <summary>Records one incident for each cause of a cluster's faults. A changed diagnosis of the same fault, and the
+/// recovery from it, stay in that incident.</summary>
+internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> finish, SavedCluster? saved = null)
+{
+    private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);
+
+    /// <summary>After a gap in observation up to this long, such as a restart, new faults join open
+    /// incidents.</summary>
+    private static readonly TimeSpan MaxBridgedGap = TimeSpan.FromMinutes(5);
+
+    /// <summary>The time needed after a restart to detect the slowest condition, a stalled repair, again.</summary>
+    private static readonly TimeSpan RediscoveredWithin = Thresholds.StalledAfter + (2 * SettleTime);
+
+    private readonly Lock _lock = new();
+    private readonly ClientHealth _writes = new(tries => tries.Put, saved?.Writes),
+        _reads = new(tries => tries.Get, saved?.Reads);
+    private readonly List<OpenIncident> _open =
+    [
+        .. (saved?.Incidents ?? []).Select(record => new OpenIncident(record)),
+    ];
+    private DateTimeOffset? _observedAt = saved?.ObservedAt;
+    private TimeRange? _gap;
+
+    /// <summary>The requests that have been added to an incident, or belong to none.</summary>
+    private Traffic _counted;
+
+    /// <summary>The failures up to this time are in incidents that have been closed.</summary>
+    private DateTimeOffset _closedUntil;
+    private bool _isRestarted = saved is not null;
+
+    /// <summary>The longest expected time between polls. A longer pause is recorded as a gap in observation.</summary>
+    public TimeSpan MaxInterval { get; set; } = TimeSpan.FromSeconds(15);
+
+    public DateTimeOffset ChangedAt { get; private set; }
+
+    /// <summary>Returns the state to save across restarts; null before the first poll.</summary>
+    public SavedCluster? Save()
+    {
+        lock (_lock)
+        {
+            return _observedAt is { } at
+                ? new(cluster, at, _writes.Save(), _reads.Save(), [.. _open.Select(open => open.Record)])
+                : null;
+        }
+    }
+
+    /// <summary>Tracks client availability. Runs once for each round of polls.</summary>
+    /// <returns>The changes in whether clients can write and read.</returns>
+    public ImmutableArray<ClusterChange> Observe(ClusterAnalysis analysis)
+    {
+        lock (_lock)
+        {
+            var (now, snapshot) = (analysis.Snapshot.WallClockAt, analysis.Snapshot);
+            var before = _observedAt ?? now;
+            var isObserved = !_isRestarted && (now - before).Duration() <= MaxInterval;
+            now = isObserved && now < before ? before : now;
+            var minutes = (now.UtcTicks / TimeSpan.TicksPerMinute) - (before.UtcTicks / TimeSpan.TicksPerMinute);
+            _writes.Advance(minutes, isObserved);
+            _reads.Advance(minutes, isObserved);
+            if (!isObserved)
+            {
+                AddGap(before, now);
+            }
+            (_observedAt, _isRestarted) = (now, false);
+            var (begun, since) = (isObserved ? minutes : 0, _gap?.To ?? DateTimeOffset.MinValue);
+            var clients = analysis.Clients;
+            var (writes, reads) = clients.MayBeReplacingPods ? clients.Assumed : clients.Latest;
+            return
+            [
+                .. Observe(_writes, writes, ofReads: false, UiMessages.ClientWrites),
+                .. Observe(_reads, reads, ofReads: true, UiMessages.ClientReads),
+            ];
+
+            IEnumerable<ClusterChange> Observe(ClientHealth health, ClientAnswer? answer, bool ofReads, Message name)
+            {
+                var (wasFailing, counted) = (health.IsFailing, FindCounted(clients, ofReads));
+                // Without a canary, reads have an answer only while they fail.
+                answer ??=
+                    wasFailing && ofReads && !clients.Requests.Counted.IsEmpty ? new(ClientCan.Yes, null, []) : null;
+                if (health.Observe(answer, counted, snapshot, begun, since, now))
+                {
+                    var at =
+                        answer!.Answer == ClientCan.Yes ? health.Failure?.To
+                        : wasFailing ? now
+                        : counted?.From;
+                    yield return Describe(answer, ofReads ? "reads" : "writes", name) with
+                    {
+                        Age = now - at is { } age && age < SettleTime && at >= since ? age : default,
+                    };
+                }
+            }
+        }
+    }
+
+    /// <summary>Opens, updates and closes incidents. Called after each evaluation of the alert rules.</summary>
+    public void Record(ClusterAnalysis analysis, AlertList alerts, ClusterHistory history)
+    {
+        lock (_lock)
+        {
+            if (_isRestarted || _observedAt is not { } now)
+            {
+                return;
+            }
+            var present = FindIncidents(analysis, now)
+                .ToLookup(incident =>
+                    Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis.Snapshot, now)
+                );
+            _open.ForEach(open => open.Update([.. present[open]], now));
+            AddFailures(analysis.Clients.Requests, now);
+            if (_open.MaxBy(open => (open.IsUrgent, open.ChangedAt)) is not { } current)
+            {
+                return;
+            }
+            foreach (var page in analysis.Paging.Open.Where(alerts.Delivers))
+            {
+                (Find(page.Cause) ?? current).AddAlert($"{page.Key.Kind}", analysis.Snapshot.ToWallClock(page.Since));
+            }
+            foreach (var alert in alerts.Alerts.Where(alert => alert.FiredAt is not null))
+            {
+                (Find(alert.Link(analysis).Incident?.Cause) ?? current).AddAlert(alert.Name, alert.FiredAt!.Value);
+            }
+            _open.ForEach(open => open.AddEvents(history));
+            ChangedAt = _open.Max(open => open.ChangedAt);
+            // Close no incident during an outage, because the outage may hide faults that still exist.
+            if (!current.IsUrgent)
+            {
+                Close(open => now - open.QuietSince >= SettleTime && !MayContinue(open));
+                // Close an outage once it is over. A remaining minor fault then becomes a separate incident.
+                Close(open => now - open.OutageEndedAt >= SettleTime && !open.IsUnconfirmed);
+            }
+
+            bool MayContinue(OpenIncident open) =>
+                open.IsUnconfirmed && now - _gap?.To < RediscoveredWithin && analysis.CannotRuleOut(open.Record.Cause);
+        }
+    }
+
+    /// <summary>Closes all open incidents, when the cluster is removed from the configuration.</summary>
+    public void CloseAll()
+    {
+        lock (_lock)
+        {
+            _open.ForEach(open => open.AddUnobserved(new(open.Record.End, open.Record.End)));
+            Close(_ => true);
+        }
+    }
+
+    private static TimeRange? FindCounted(ClientAnalysis clients, bool ofReads) =>
+        clients.Requests.FindFailure(ofReads) is var (from, to)
+            ? new(clients.Snapshot.ToWallClock(from), clients.Snapshot.ToWallClock(to))
+            : null;
+
+    /// <summary>Leaves out what clients do not notice, and adds failures that have no incident.</summary>
+    private ImmutableArray<Incident> FindIncidents(ClusterAnalysis analysis, DateTimeOffset now)
+    {
+        var clients = analysis.Clients;
+        var found = analysis.FoundIncidents.RemoveAll(incident =>
+            incident.Explains(ConditionKind.AccessUnresponsive.No)
+                ? clients.MayBeReplacingPods
+                : incident.IsRecovery && clients.HaveRecovered
+        );
+        var isUnexplained =
+            (FindCounted(clients, ofReads: false) ?? FindCounted(clients, ofReads: true)) is not null
+            && !found.Any(incident => FaultAreas.CanFailClients(incident.Cause))
+            && FindOwner(now) is null or { Record.Cause: "cause_unknown" };
+        return isUnexplained ? found.Add(IncidentFinder.CreateUnexplained(analysis.Diagnosis)) : found;
+    }
+
+    /// <summary>Finds the one incident that failing requests belong to: that of their cause, or else the latest one
+    /// whose cause can fail clients.</summary>
+    private OpenIncident? FindOwner(DateTimeOffset now) =>
+        _open
+            .Where(open => now - open.CouldFailClientsAt < SettleTime)
+            .MaxBy(open => (now - open.BlamedAt < SettleTime ? open.BlamedAt : null, open.ChangedAt));
+
+    private void AddFailures(ClientRequests requests, DateTimeOffset now)
+    {
+        if (!requests.Measured.IsEmpty)
+        {
+            _open.ForEach(open => open.AddFailedRequests(0, 0));
+        }
+        if (FindOwner(now) is not { } owner)
+        {
+            // Failures that are still in the window may be the beginning of an incident.
+            _counted = requests.Get(AccessState.Failing).Any()
+                ? _counted
+                : new(
+                    Settle(_counted.Writes, requests.Total.Writes.Since(requests.Writes.Recent)),
+                    Settle(_counted.Reads, requests.Total.Reads.Since(requests.Reads.Recent)),
+                    0
+                );
+            return;
+        }
+        owner.AddFailures(GetRest(_writes, other => other.WriteFailures), GetRest(_reads, other => other.ReadFailures));
+        if (!requests.Measured.IsEmpty)
+        {
+            var (before, total) = (_counted, _counted = requests.Total);
+            owner.AddFailedRequests(
+                Math.Max(0, total.Writes.Since(before.Writes).Failed),
+                Math.Max(0, total.Reads.Since(before.Reads).Failed)
+            );
+        }
+
+        // Returns the part of the last failure that no other incident has.
+        TimeRange? GetRest(ClientHealth clients, Func<IncidentRecord, ImmutableArray<TimeRange>> getFailures)
+        {
+            var others = _open.Where(open => open != owner).SelectMany(open => getFailures(open.Record));
+            var taken = others.Select(range => range.To).Append(_closedUntil).Max();
+            return clients.Failure is { } last && now - last.To < SettleTime && last.To > taken
+                ? last with
+                {
+                    From = last.From > taken ? last.From : taken,
+                }
+                : null;
+        }
+    }
+
+    private static ClusterChange Describe(ClientAnswer answer, string part, Message requests) =>
+        new(
+            ClusterChange.Clients,
+            "",
+            answer.Answer != ClientCan.Yes,
+            answer.Answer switch
+            {
+                ClientCan.Yes => UiMessages.Resumed(requests),
+                ClientCan.Sometimes => UiMessages.SomeFail(requests, answer.Reason),
+                _ => UiMessages.AllFail(requests, answer.Reason),
+            }
+        )
+        {
+            Part = part,
+        };
+
+    private static RequestCount Settle(RequestCount counted, RequestCount old) =>
+        old.Failed > counted.Failed ? old : counted;
+
+    private OpenIncident? Find(string? cause) => _open.FindLast(open => open.Record.Causes.Contains(cause!));
+
+    /// <summary>Finds the open incident that a new cause continues; null if the cause is a fault of its own.</summary>
+    private OpenIncident? Join(Incident next, ClusterAnalysis analysis, DateTimeOffset now) =>
+        _open.FindLast(open =>
+            FaultAreas.IsSymptom(next.Cause) || FaultAreas.IsSymptom(open.Record.Cause)
+                ? open.Record.Impact <= Impact.ClientsSoon
+                    && FaultAreas.CanFailClients(next.Cause)
+                    && now - open.CouldFailClientsAt < SettleTime
+                    && (open.IsUrgent || now - open.ChangedAt < SettleTime)
+                : now - open.QuietSince < SettleTime
+                    && FaultAreas.Find(next.Cause) == FaultAreas.Find(open.Record.Cause)
+                    && !analysis.FoundIncidents.Any(found => open.Record.Causes.Contains(found.Cause))
+        );
+
+    private OpenIncident Open(Incident first, ClusterSnapshot snapshot, DateTimeOffset now)
+    {
+        var open = OpenIncident.Create(cluster, first, snapshot.ToWallClock(first.Since));
+        open.ChangedAt = now;
+        open.CouldFailClientsAt = FaultAreas.CanFailClients(first.Cause) ? now : null;
+        if (_gap is { } gap && now - gap.To < SettleTime)
+        {
+            open.AddUnobserved(gap);
+        }
+        _open.Add(open);
+        return open;
+    }
+
+    private void AddGap(DateTimeOffset before, DateTimeOffset now)
+    {
+        _gap = new(before, now);
+        var isBridged = (now - before).Duration() <= MaxBridgedGap;
+        foreach (var open in _open)
+        {
+            open.AddUnobserved(_gap);
+            open.QuietSince = now;
+            open.CouldFailClientsAt = isBridged && open.Record.Causes.Any(FaultAreas.CanFailClients) ? now : null;
+            open.ChangedAt = isBridged ? now : now - SettleTime;
+        }
+        if (!isBridged)
+        {
+            _writes.Interrupt();
+            _reads.Interrupt();
+        }
+    }
+
+    private void Close(Predicate<OpenIncident> isOver)
+    {
+        foreach (var open in _open.FindAll(isOver))
+        {
+            _open.Remove(open);
+            var failures = open.Record.WriteFailures.Concat(open.Record.ReadFailures);
+            _closedUntil = failures.Select(range => range.To).Append(_closedUntil).Max();
+            finish(open.Finish());
+        }
+    }
+}

@@ -1,0 +1,234 @@
+using Clustermgr.Analysis.Incidents;
+
+namespace ClustermgrExporter.History;
+
+/// <summary>An incident that is still being recorded. Its lists are bounded, however long the fault flaps.</summary>
+internal sealed class OpenIncident(IncidentRecord record)
+{
+    private const int MaxEvents = 60,
+        MaxItems = 20,
+        MaxText = 200;
+
+    /// <summary>Events this long before an incident belong to it, because symptoms precede the diagnosis.</summary>
+    private static readonly TimeSpan LeadTime = TimeSpan.FromSeconds(15);
+
+    private ImmutableArray<Incident> _present = [];
+    private ulong _lastEvent;
+
+    /// <summary>The share and the extent that the title states; null for a title from before a restart.</summary>
+    private (int Percent, int Extent)? _titled;
+
+    public IncidentRecord Record { get; private set; } = record;
+
+    /// <summary>When one of the incident's causes last began, ended or changed its impact.</summary>
+    public DateTimeOffset ChangedAt { get; set; } = record.End;
+
+    /// <summary>The last time at which a cause or a client failure of this incident was observed.</summary>
+    public DateTimeOffset QuietSince { get; set; } = record.End;
+
+    /// <summary>Whether none of the incident's causes has been detected since the exporter last started or
+    /// paused.</summary>
+    public bool IsUnconfirmed { get; private set; } = true;
+
+    /// <summary>When the outage ended; null while it lasts, or if the incident is not an outage.</summary>
+    public DateTimeOffset? OutageEndedAt { get; private set; }
+
+    /// <summary>When a cause that can fail clients was last present; null if none was.</summary>
+    public DateTimeOffset? CouldFailClientsAt { get; set; }
+
+    /// <summary>When failing clients were last attributed to a cause of this incident.</summary>
+    public DateTimeOffset? BlamedAt { get; private set; }
+
+    public bool IsUrgent => _present.Any(incident => incident.IsUrgent);
+
+    public static OpenIncident Create(string cluster, Incident first, DateTimeOffset begin)
+    {
+        return new(
+            new(
+                IncidentId.Create(cluster, first.Cause, begin),
+                cluster,
+                first.Cause,
+                first.Title,
+                first.Impact,
+                begin,
+                begin,
+                Ongoing: true,
+                [first.Cause],
+                [],
+                [],
+                [],
+                [],
+                [],
+                [],
+                0
+            )
+            {
+                Headline = first.Headline,
+                Fault = $"{first.Fault ?? first.Headline}",
+            }
+        );
+    }
+
+    /// <param name="present">The incident's currently detected causes, worst first.</param>
+    public void Update(ImmutableArray<Incident> present, DateTimeOffset now)
+    {
+        var changed = present.RemoveAll(incident => _present.Any(known => IsSameExceptForTheShare(known, incident)));
+        if (!changed.IsEmpty || present.Length != _present.Length)
+        {
+            ChangedAt = now;
+        }
+        CouldFailClientsAt = present.Any(one => FaultAreas.CanFailClients(one.Cause)) ? now : CouldFailClientsAt;
+        BlamedAt = present.Any(incident => incident.FailsClients) ? now : BlamedAt;
+        foreach (var incident in present.Where(incident => !incident.IsRecovery))
+        {
+            UseTitleIfWorse(incident);
+        }
+        foreach (var incident in changed)
+        {
+            Record = Record with
+            {
+                Impact = incident.Impact < Record.Impact ? incident.Impact : Record.Impact,
+                Causes = [.. Record.Causes.Union([incident.Cause])],
+                Subjects = [.. Record.Subjects.Union(incident.Subjects).Take(MaxItems)],
+            };
+            Add(now, incident.Title);
+        }
+        if (!present.IsEmpty || !_present.IsEmpty)
+        {
+            ExtendTo(new(now, now));
+        }
+        IsUnconfirmed &= present.IsEmpty;
+        var isOutageOver =
+            Record.Impact <= Impact.ClientsSoon
+            && !present.Any(incident => incident.IsUrgent || incident.Cause == Record.Cause);
+        OutageEndedAt = isOutageOver ? OutageEndedAt ?? Record.End : null;
+        _present = present;
+    }
+
+    public void AddEvents(ClusterHistory history)
+    {
+        foreach (var (id, at, _, change) in history.Events(_lastEvent))
+        {
+            _lastEvent = id;
+            // Skip alert and client events: the incident record has separate lists for them.
+            if (at >= Record.Begin - LeadTime && change.Kind is not (ClusterChange.Alert or ClusterChange.Clients))
+            {
+                var subject =
+                    change.Kind == ClusterChange.Disk ? $"disk {change.Subject} "
+                    : change.Subject.Length > 0 ? $"{change.Subject}: "
+                    : "";
+                Add(at, $"{subject}{change.Text}");
+                if (change is { Kind: ClusterChange.Disk, Bad: true } && FaultAreas.IsAboutDisks(Record.Cause))
+                {
+                    Record = Record with { Subjects = [.. Record.Subjects.Union([subject.TrimEnd()]).Take(MaxItems)] };
+                }
+            }
+        }
+    }
+
+    public IncidentRecord Finish()
+    {
+        var end = Record
+            .WriteFailures.Concat(Record.ReadFailures)
+            .Select(range => range.To)
+            .Append((_present.IsEmpty ? null : OutageEndedAt) ?? Record.End)
+            .Max();
+        if (_present is [var milder, ..])
+        {
+            Add(end, $"Continues as \"{milder.Title}\"");
+        }
+        return Record with { Ongoing = false, End = end };
+    }
+
+    public void AddAlert(string name, DateTimeOffset at)
+    {
+        if (at >= Record.Begin && !Record.Alerts.Any(alert => alert.Name == name))
+        {
+            Record = Record with { Alerts = Record.Alerts.Add(new(name, at)) };
+        }
+    }
+
+    public void AddFailures(TimeRange? writes, TimeRange? reads)
+    {
+        var (ofWrites, ofReads) = (Merge(Record.WriteFailures, writes), Merge(Record.ReadFailures, reads));
+        Record = Record with { WriteFailures = ofWrites, ReadFailures = ofReads };
+    }
+
+    public void AddFailedRequests(long writes, long reads) =>
+        Record = Record with
+        {
+            FailedRequests = new(
+                writes + (Record.FailedRequests?.Writes ?? 0),
+                reads + (Record.FailedRequests?.Reads ?? 0)
+            ),
+        };
+
+    public void AddUnobserved(TimeRange range)
+    {
+        var ranges = Append(Record.Unobserved, range, MaxItems);
+        Record = Record with { Unobserved = ranges };
+        (_present, IsUnconfirmed) = ([], true);
+    }
+
+    private static bool IsSameExceptForTheShare(Incident first, Incident second) =>
+        (first.Impact, $"{first.Fault ?? first.Headline}") == (second.Impact, $"{second.Fault ?? second.Headline}")
+        && first.Subjects.SequenceEqual(second.Subjects);
+
+    /// <summary>The first reading of an outage is partly from before it, and a fault can spread.</summary>
+    private void UseTitleIfWorse(Incident incident)
+    {
+        var size = (Percent: incident.FailedPercent ?? 0, incident.Extent);
+        var isExplained = Record.Cause is "cause_unknown" or "clients_hurt" && incident.Cause != Record.Cause;
+        var isLarger =
+            (incident.Cause, incident.Impact) == (Record.Cause, Record.Impact) && size.CompareTo(_titled ??= size) > 0;
+        if (incident.Impact < Record.Impact || (isExplained && incident.Fault is not null) || isLarger)
+        {
+            _titled = size;
+            Record = Record with
+            {
+                Cause = incident.Cause,
+                Title = incident.Title,
+                Headline = incident.Headline,
+                Fault = $"{incident.Fault ?? incident.Headline}",
+                Impact = incident.Impact < Record.Impact ? incident.Impact : Record.Impact,
+            };
+        }
+    }
+
+    private ImmutableArray<TimeRange> Merge(ImmutableArray<TimeRange> ranges, TimeRange? range)
+    {
+        if (range is null)
+        {
+            return ranges;
+        }
+        ExtendTo(range);
+        return Append(ranges.RemoveAll(known => known.From > range.From - TimeSpan.FromSeconds(1)), range, MaxItems);
+    }
+
+    private void ExtendTo(TimeRange range)
+    {
+        QuietSince = range.To > QuietSince ? range.To : QuietSince;
+        Record = Record with
+        {
+            Begin = range.From < Record.Begin ? range.From : Record.Begin,
+            End = range.To > Record.End ? range.To : Record.End,
+        };
+    }
+
+    private void Add(DateTimeOffset at, string text)
+    {
+        var events = Append(Record.Events, new(at, Incident.Shorten(text, MaxText)), MaxEvents);
+        Record = Record with { Events = events };
+    }
+
+    /// <summary>Appends an item. A full list drops its middle item, so that the oldest and newest items stay.</summary>
+    private ImmutableArray<T> Append<T>(ImmutableArray<T> items, T item, int maxItems)
+    {
+        if (items.Length < maxItems)
+        {
+            return items.Add(item);
+        }
+        Record = Record with { Omitted = Record.Omitted + 1 };
+        return items.RemoveAt(maxItems / 2).Add(item);
+    }
+}

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.History;
+
+internal sealed record TimeRange(DateTimeOffset From, DateTimeOffset To);

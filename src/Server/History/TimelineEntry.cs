@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.History;
+
+internal sealed record TimelineEntry(DateTimeOffset At, string Text);

@@ -1,4 +1,0 @@
-namespace ClustermgrExporter.Polling.History;
-
-/// <param name="Line">The original JSON line, kept so that fields from newer releases are preserved.</param>
-internal sealed record ArchivedIncident(IncidentRecord Record, byte[] Line);

@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Polling.History;
-
-internal sealed record ClusterEvent(ulong Id, DateTimeOffset At, string Cluster, ClusterChange Change);

@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Polling.History;
-
-internal sealed record FailedRequests(long Writes, long Reads);

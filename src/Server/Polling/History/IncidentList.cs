@@ -1,4 +1,0 @@
-namespace ClustermgrExporter.Polling.History;
-
-/// <summary>The response of /api/v1/incidents, newest incident first.</summary>
-internal sealed record IncidentList(ImmutableArray<IncidentRecord> Incidents);

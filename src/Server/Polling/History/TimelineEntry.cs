@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Polling.History;
-
-internal sealed record TimelineEntry(DateTimeOffset At, string Text);

@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Polling;
-
-internal delegate void RenderFault(string family, Exception fault);

@@ -1,7 +1,0 @@
-namespace ClustermgrExporter.Polling;
-
-internal enum Severity
-{
-    Ticket,
-    Page,
-}

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.SavedState;
+
+internal sealed record SavedVersion(int Version);

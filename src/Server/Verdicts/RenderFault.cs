@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Verdicts;
+
+internal delegate void RenderFault(string family, Exception fault);

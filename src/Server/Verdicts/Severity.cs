@@ -1,0 +1,7 @@
+namespace ClustermgrExporter.Verdicts;
+
+internal enum Severity
+{
+    Ticket,
+    Page,
+}
