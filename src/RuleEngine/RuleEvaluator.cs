@@ -17,7 +17,7 @@ internal class RuleEvaluator(RuleSet rules, SeriesStore store)
     public IReadOnlyCollection<ActiveAlert> Active => _active.Values;
 
     /// <summary>The time of the first evaluation, in monotonic seconds.</summary>
-    protected double? FirstEvaluatedAt { get; private set; }
+    public double? FirstEvaluatedAt { get; private set; }
 
     /// <summary>The error message of each rule that failed in the latest evaluation, by rule name.</summary>
     public Dictionary<string, string> Failures { get; } = new(StringComparer.Ordinal);

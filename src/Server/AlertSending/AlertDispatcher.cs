@@ -3,7 +3,6 @@ using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.RuleEvaluation;
 using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.SavedState;
 
 namespace ClustermgrExporter.AlertSending;
 
@@ -17,7 +16,7 @@ internal sealed class AlertDispatcher
     /// <summary>The longer expiry for alerts that are saved to disk, so they keep firing while the exporter
     /// restarts. No sender can shorten an expiry, so a sidecar, which may die with a false page, never uses it.
     /// </summary>
-    private static readonly TimeSpan ExpiryOverRestarts = SavedAlerts.MaxAge;
+    public static readonly TimeSpan ExpiryOverRestarts = TimeSpan.FromHours(1);
 
     /// <summary>External labels that only annotation templates use. They are removed before an alert is sent, as in
     /// alerts/prometheus.example.yaml.</summary>
@@ -70,7 +69,10 @@ internal sealed class AlertDispatcher
         AlertingConfig config
     )
     {
-        if (alert.State != AlertState.Firing || GetLabels(cluster.GetSentLabels(alert), config) is not { } labels)
+        if (
+            alert.State != AlertState.Firing
+            || GetLabels(cluster.Listing.GetSentLabels(alert), config) is not { } labels
+        )
         {
             return null;
         }

@@ -1,9 +1,7 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.RuleEvaluation;
 using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.SavedState;
@@ -12,9 +10,8 @@ using Microsoft.Extensions.Hosting;
 
 namespace ClustermgrExporter.Alerting;
 
-/// <summary>Evaluates the rules for every cluster every ten seconds and publishes the alerts. If alerting is
-/// configured, also sends firing alerts to Alertmanager, either always or only while the exporter is not being
-/// scraped.</summary>
+/// <summary>The loop of alerting: every ten seconds it has the rules evaluated, and hands the alerts to the
+/// outbox. A new configuration takes effect between two rounds.</summary>
 internal sealed class RuleMonitor : BackgroundService
 {
     private static readonly TimeSpan Interval = ClusterRuleEvaluator.Interval;
@@ -22,31 +19,14 @@ internal sealed class RuleMonitor : BackgroundService
     /// <summary>How often changed clusters get a preview of their alerts between regular evaluations.</summary>
     private static readonly TimeSpan PreviewInterval = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan ProgressInterval = TimeSpan.FromMinutes(1);
-
-    private const int MaxChecks = 3;
-
-    /// <summary>A cluster's old samples are pruned once per this many evaluations: pruning costs more than
-    /// evaluating.</summary>
-    private const int PruneInterval = 30;
-
     private readonly AlertingServices _services;
-    private readonly SampleTimes _times = new();
-    private readonly Dictionary<string, ClusterRuleEvaluator> _clusters = new(StringComparer.Ordinal);
-    private readonly ClusterRuleEvaluator _exporter;
+    private readonly FleetEvaluator _fleet;
     private readonly AlertStateFile? _file;
     private readonly AlertOutbox _outbox;
+    private readonly StallWatch _stallWatch;
     private readonly TaskCompletionSource _configured = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SemaphoreSlim _evaluating = new(1);
     private readonly long _startedAt;
-
-    private long _checkedAt;
-
-    /// <summary>The number of progress checks since the last completed evaluation.</summary>
-    private int _checks;
-
-    private RuleSelection _rules;
-    private string _failures = "";
 
     /// <param name="file">Persists active alerts across restarts; null to disable persistence.</param>
     public RuleMonitor(ExporterConfig config, AlertingServices services, AlertStateFile? file)
@@ -54,8 +34,8 @@ internal sealed class RuleMonitor : BackgroundService
         _services = services;
         _file = file;
         _startedAt = services.Time.GetTimestamp();
-        _rules = new RuleSelection(config);
-        _exporter = new ClusterRuleEvaluator(_rules.ExporterRules, _times, null, _rules.All);
+        _fleet = new FleetEvaluator(new RuleSelection(config), services);
+        _stallWatch = new StallWatch(services.Time, ReportStall);
         _outbox = new AlertOutbox(services, file);
     }
 
@@ -68,7 +48,7 @@ internal sealed class RuleMonitor : BackgroundService
     /// <exception cref="InvalidDataException">A certificate is unreadable, or the rules file is truncated.</exception>
     public Func<Task> Prepare(ExporterConfig exporter, AlertingConfig? config)
     {
-        var rules = _rules.Update(exporter);
+        var rules = _fleet.Rules.Update(exporter);
         var senders = _outbox.CreateSenders(config);
         return () => ApplyAsync(rules, config, senders);
     }
@@ -82,21 +62,13 @@ internal sealed class RuleMonitor : BackgroundService
         await _evaluating.WaitAsync();
         try
         {
-            if (rules != _rules)
-            {
-                _rules = rules;
-                _exporter.UseRules(rules.ExporterRules, rules.All);
-                foreach (var cluster in _clusters.Values)
-                {
-                    cluster.UseRules(_rules.ClusterRules);
-                }
-            }
+            _fleet.UseRules(rules);
             if (!_configured.Task.IsCompleted)
             {
                 Restore(config, senders);
             }
             await _outbox.UseAsync(config, senders);
-            _exporter.Site = SiteGlobals.Create(config, BaseUrl);
+            _fleet.Site = SiteGlobals.Create(config, BaseUrl);
             _configured.TrySetResult();
         }
         finally
@@ -125,13 +97,7 @@ internal sealed class RuleMonitor : BackgroundService
     {
         // The first configuration restores the saved alerts, which are ignored once the rules have run.
         await _configured.Task.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _checkedAt = _services.Time.GetTimestamp();
-        await using var progress = _services.Time.CreateTimer(
-            _ => CheckProgress(),
-            null,
-            ProgressInterval,
-            ProgressInterval
-        );
+        await using var watching = _stallWatch.Start();
         await RunAsync(stoppingToken);
     }
 
@@ -151,7 +117,7 @@ internal sealed class RuleMonitor : BackgroundService
                     {
                         if (_services.Telemetry.Alerting.Failure.Length == 0)
                         {
-                            PreviewChanged();
+                            _fleet.PreviewChanged(ElapsedSeconds);
                         }
                         continue;
                     }
@@ -160,7 +126,7 @@ internal sealed class RuleMonitor : BackgroundService
                     var now = Math.Floor(ElapsedSeconds / Interval.TotalSeconds) * Interval.TotalSeconds;
                     next = now + Interval.TotalSeconds;
                     EvaluateOnce(now);
-                    _checks = 0;
+                    _stallWatch.NoteProgress();
                     ReportFailure("");
                 }
                 catch (Exception e) when (e is not OperationCanceledException)
@@ -183,21 +149,19 @@ internal sealed class RuleMonitor : BackgroundService
         }
     }
 
-    /// <summary>Runs every minute to detect a hung evaluation loop. Calls at irregular intervals are ignored: they
-    /// occur in a burst after the whole machine was suspended.</summary>
-    private void CheckProgress()
+    /// <param name="now">The monotonic time in seconds.</param>
+    private void EvaluateOnce(double now)
     {
-        var sinceLast = _services.Time.GetElapsedTime(_checkedAt);
-        _checkedAt = _services.Time.GetTimestamp();
-        if (sinceLast < ProgressInterval / 2 || sinceLast > ProgressInterval * 1.5)
-        {
-            return;
-        }
-        if (Interlocked.Increment(ref _checks) == MaxChecks)
-        {
-            ReportFailure($"no evaluation has completed for {MaxChecks} min");
-            _services.Log.Error("alert evaluation is stalled; restart the exporter, and report this bug");
-        }
+        var wall = _services.Time.GetUtcNow();
+        var (sample, alerts) = _fleet.Evaluate(BaseUrl, now, wall);
+        var sending = _outbox.Send([.. _fleet.All], sample, now, wall);
+        _services.Telemetry.Alerting.Current = new(sending, wall, [.. alerts], _fleet.Rules.Skipped);
+    }
+
+    private void ReportStall()
+    {
+        ReportFailure($"no evaluation has completed for {StallWatch.Minutes} min");
+        _services.Log.Error("alert evaluation is stalled; restart the exporter, and report this bug");
     }
 
     /// <summary>Records why evaluation failed, or success if the reason is empty. Returns whether the reason
@@ -216,87 +180,7 @@ internal sealed class RuleMonitor : BackgroundService
         return isNew;
     }
 
-    /// <summary>Publishes a preview of the alerts of each changed cluster, ahead of the next regular
-    /// evaluation.</summary>
-    private void PreviewChanged()
-    {
-        var wall = _services.Time.GetUtcNow();
-        var changed = _services.Registry.Clusters.Where(poller => poller.Publication.TakeChanged()).ToList();
-        if (changed.Count == 0)
-        {
-            return;
-        }
-        var sample = _times.Add(ElapsedSeconds, _rules.ClusterRules.MaxLookbackSeconds);
-        foreach (var poller in changed)
-        {
-            var analysis = poller.Publication.Analysis;
-            poller.Publication.Publish(GetOrAdd(poller.Cluster.Name).Preview(analysis, sample, wall), isPreview: true);
-        }
-        _times.RemoveLast();
-    }
-
-    /// <param name="now">The monotonic time in seconds.</param>
-    private void EvaluateOnce(double now)
-    {
-        var wall = _services.Time.GetUtcNow();
-        var sample = _times.Add(now, _rules.ClusterRules.MaxLookbackSeconds);
-        var own = _services.Telemetry.Read();
-
-        _exporter.AddSamples(own with { Url = own.Url ?? BaseUrl.AbsoluteUri.TrimEnd('/') }, sample);
-        _exporter.Evaluate(_exporter.CreateInstant(sample, wall), isComplete: true);
-        var alerts = _exporter.GetAlerts(_exporter.Active, _exporter.CreateInstant(sample, wall), wall).ToList();
-        var watched = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var publication in _services.Registry.Clusters.Select(poller => poller.Publication))
-        {
-            publication.TakeChanged();
-            var analysis = publication.Analysis;
-            var cluster = GetOrAdd(analysis.Snapshot.Cluster);
-            watched.Add(analysis.Snapshot.Cluster);
-            var isComplete =
-                analysis.Snapshot
-                    is {
-                        PolledOnce: true,
-                        SwitchesAttempted: true,
-                        DisksAttempted: true,
-                        ServicesAttempted: true
-                    } snapshot
-                && (snapshot.LastHostChunks is not null || snapshot.At - snapshot.BeganAt >= HostChunks.ScanInterval);
-            var result = cluster.Evaluate(analysis, sample, wall, isComplete);
-            publication.Publish(result, isPreview: false);
-            alerts.AddRange(result.Link(analysis).Concat(result.Outranked));
-            if ((sample + watched.Count) % PruneInterval == 0)
-            {
-                cluster.Prune();
-            }
-        }
-        // Drop the alerts of clusters that are no longer configured; the ClusterUnwatched alert reports this.
-        foreach (var removed in _clusters.Keys.Except(watched).ToList())
-        {
-            _clusters.Remove(removed);
-        }
-        _exporter.Prune();
-        LogFailures();
-        _services.Telemetry.Alerting.Current = new(
-            _outbox.Send([.. All], sample, now, wall),
-            wall,
-            [.. alerts],
-            _rules.Skipped
-        );
-    }
-
     private double ElapsedSeconds => _services.Time.GetElapsedTime(_startedAt).TotalSeconds;
-
-    private IEnumerable<ClusterRuleEvaluator> All => _clusters.Values.Prepend(_exporter);
-
-    private ClusterRuleEvaluator GetOrAdd(string cluster)
-    {
-        if (!_clusters.TryGetValue(cluster, out var alerts))
-        {
-            _clusters.Add(cluster, alerts = new ClusterRuleEvaluator(_rules.ClusterRules, _times, _exporter));
-        }
-        alerts.Site = _exporter.Site;
-        return alerts;
-    }
 
     private void Restore(AlertingConfig? config, ImmutableArray<AlertmanagerSender> senders)
     {
@@ -310,54 +194,19 @@ internal sealed class RuleMonitor : BackgroundService
         {
             _services.ExporterMetrics.AssumeNeverScraped();
         }
-        // Saved alerts of clusters that are no longer configured are not restored, so they resolve.
-        var names = _services.Registry.Clusters.Select(poller => poller.Cluster.Name).ToHashSet();
         try
         {
             foreach (var sender in senders)
             {
                 sender.Restore([.. saved.GetDelivered(sender.Name, config!)]);
             }
-            saved.Restore(
-                _rules.All,
-                _times,
-                name =>
-                    name.Length == 0 ? _exporter
-                    : names.Contains(name) ? GetOrAdd(name)
-                    : null,
-                Interval.TotalSeconds,
-                now,
-                wall
-            );
+            _fleet.Restore(saved, now, wall);
         }
         catch (Exception e)
         {
             // The state file is valid JSON but inconsistent, probably because it was edited by hand.
             _file.ReportUnusable(e);
-            _clusters.Clear();
+            _fleet.ForgetClusters();
         }
-    }
-
-    private void LogFailures()
-    {
-        var failures = string.Join(
-            "; ",
-            All.SelectMany(evaluator => evaluator.Failures)
-                .Select(failure =>
-                    $"{failure.Key} cannot be evaluated, and its alerts keep their state: {failure.Value}"
-                )
-                .Concat(
-                    All.SelectMany(evaluator => evaluator.Active)
-                        .Where(alert => alert.Texts?.Failure is not null)
-                        .Select(alert => $"a text of {alert.Rule.Name} cannot be written: {alert.Texts!.Failure}")
-                )
-                .Distinct()
-                .Take(3)
-        );
-        if (failures.Length > 0 && failures != _failures)
-        {
-            _services.Log.Warning("{Failures:l}", failures);
-        }
-        _failures = failures;
     }
 }

@@ -19,7 +19,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
     /// resolves such an alert after four minutes.</summary>
     public static readonly TimeSpan MaxFiringAge = TimeSpan.FromMinutes(4) - SaveInterval;
 
-    public static readonly TimeSpan MaxAge = TimeSpan.FromHours(1);
+    public static readonly TimeSpan MaxAge = AlertDispatcher.ExpiryOverRestarts;
 
     /// <summary>The latest values of recording rules that read their own output, for clusters with an active
     /// alert.</summary>

@@ -91,7 +91,7 @@ internal sealed class AlertHarness : IDisposable
         _cluster.Evaluate(at, isComplete: up is not null);
         _sending.SetScraped(sends ? null : now);
         _cluster.Site = SiteGlobals.Create(Config, new("http://exporter:19998/"));
-        Shown = _cluster.GetResult(_cluster.Active, at, Wall).Alerts;
+        Shown = _cluster.Listing.GetResult(_cluster.Active, at, Wall).Alerts;
         Told.Receive(
             [
                 .. _sending.GetMessages(

@@ -82,7 +82,7 @@ public sealed class CustomRulesTests : IDisposable
             + $"  - alert: Own\n{rule}";
         var (rules, problems) = Parse(file);
 
-        var result = ClusterRuleEvaluator.EvaluateOnce(rules, ClusterDiagram.Cluster("1L 2 3x"));
+        var result = OneOffCheck.Evaluate(rules, ClusterDiagram.Cluster("1L 2 3x"));
 
         Assert.Empty(problems.Errors);
         Assert.Empty(problems.Warnings);
@@ -106,7 +106,7 @@ public sealed class CustomRulesTests : IDisposable
     {
         var (rules, _) = Parse($"{Head}{OurRule}    annotations: {{ summary: '{summary}' }}\n");
 
-        var result = ClusterRuleEvaluator.EvaluateOnce(rules, ClusterDiagram.Cluster("1L 2 3x"));
+        var result = OneOffCheck.Evaluate(rules, ClusterDiagram.Cluster("1L 2 3x"));
 
         Assert.StartsWith(expected, Assert.Single(result.Alerts).Sentence, StringComparison.Ordinal);
     }
@@ -129,7 +129,7 @@ public sealed class CustomRulesTests : IDisposable
         );
 
         Assert.Empty(problems.Errors);
-        var alerts = ClusterRuleEvaluator.EvaluateOnce(rules, ClusterDiagram.Cluster("1L 2 3x")).Alerts;
+        var alerts = OneOffCheck.Evaluate(rules, ClusterDiagram.Cluster("1L 2 3x")).Alerts;
         Assert.Equal(expected, alerts.Length);
     }
 
@@ -232,7 +232,7 @@ public sealed class CustomRulesTests : IDisposable
         var twice = OurRule.Replace("critical", "warning", StringComparison.Ordinal) + OurRule;
         var (rules, _) = Parse(Head + twice);
         rules = rules with { PageSeverities = ["critical"] };
-        var result = ClusterRuleEvaluator.EvaluateOnce(rules, ClusterDiagram.Cluster("1L 2 3x"));
+        var result = OneOffCheck.Evaluate(rules, ClusterDiagram.Cluster("1L 2 3x"));
         Assert.Equal(Severity.Page, Assert.Single(result.Alerts).Severity);
     }
 
@@ -267,10 +267,7 @@ public sealed class CustomRulesTests : IDisposable
         );
         var config = ConfigLoader.Load(file, new Dictionary<string, string>()).Config!;
 
-        var result = ClusterRuleEvaluator.EvaluateOnce(
-            BuiltInRules.Load(config, out _),
-            ClusterDiagram.Cluster("1L 2 3x")
-        );
+        var result = OneOffCheck.Evaluate(BuiltInRules.Load(config, out _), ClusterDiagram.Cluster("1L 2 3x"));
 
         var alert = Assert.Single(result.Alerts);
         Assert.Equal(

@@ -20,7 +20,7 @@ public sealed class NewerRulesTests
 
         Assert.Equal(BuiltInRules.LoadShipped().All.Length, rules.All.Length);
         Assert.Contains("_future", Assert.Single(problems.ToResult(null).Warnings), StringComparison.Ordinal);
-        var result = ClusterRuleEvaluator.EvaluateOnce(rules, ClusterDiagram.Cluster("1L 2x 3x"));
+        var result = OneOffCheck.Evaluate(rules, ClusterDiagram.Cluster("1L 2x 3x"));
         Assert.Contains("QuorumLost", result.Alerts.Select(alert => alert.Name));
         Assert.Equal("", result.Failure);
     }

@@ -19,7 +19,7 @@ public sealed class RuleLimitsTests
 
         Assert.Equal(warning is null, rules.All.Any(rule => rule.Name == "Mine"));
         Assert.Contains(warning ?? "", problems, StringComparison.Ordinal);
-        Assert.NotNull(ClusterRuleEvaluator.EvaluateOnce(rules, new(Clustermgr.Tests.Analysis.Cluster.Healthy())));
+        Assert.NotNull(OneOffCheck.Evaluate(rules, new(Clustermgr.Tests.Analysis.Cluster.Healthy())));
     }
 
     [Theory]

@@ -67,7 +67,7 @@ public sealed class EndingAlertTests
             earlier.UnionWith(holds);
             outdated.AddRange(
                 evaluator
-                    .GetResult(evaluator.Active, at, fixture.Clock.GetUtcNow())
+                    .Listing.GetResult(evaluator.Active, at, fixture.Clock.GetUtcNow())
                     .Alerts.Where(alert =>
                         !holds.Any(text => alert.Sentence.Contains(text, StringComparison.Ordinal))
                         && earlier.Any(text => alert.Sentence.Contains(text, StringComparison.Ordinal))

@@ -47,7 +47,7 @@ public sealed class FailoverTests
                 evaluator.AddSamples(running.Analysis!, sample);
                 var at = evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow());
                 evaluator.Evaluate(at, isComplete: true);
-                Show(evaluator.GetResult(evaluator.Active, at, fixture.Clock.GetUtcNow()));
+                Show(evaluator.Listing.GetResult(evaluator.Active, at, fixture.Clock.GetUtcNow()));
             }
             else
             {

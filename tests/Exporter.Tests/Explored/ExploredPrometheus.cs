@@ -64,7 +64,7 @@ internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock c
         var at = _evaluator.CreateInstant(sample, clock.GetUtcNow());
         _evaluator.Evaluate(at, isComplete: true);
         Firing = _evaluator
-            .GetAlerts(_evaluator.Active, at, clock.GetUtcNow())
+            .Listing.GetAlerts(_evaluator.Active, at, clock.GetUtcNow())
             .Where(alert => alert.FiresAt is null)
             .ToDictionary(ExploredExporter.GetName, alert => alert.Labels["severity"]);
     }

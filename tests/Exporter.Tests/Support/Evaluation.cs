@@ -6,7 +6,7 @@ internal static class Evaluation
     private static readonly AlertRules Rules = BuiltInRules.LoadShipped();
 
     public static ClusterStatus Evaluated(this ClusterAnalysis analysis) =>
-        new(analysis) { Evaluated = ClusterRuleEvaluator.EvaluateOnce(Rules, analysis) };
+        new(analysis) { Evaluated = OneOffCheck.Evaluate(Rules, analysis) };
 
     /// <summary>Evaluates the rules and publishes the alerts for each cluster, as a running exporter does.</summary>
     public static void Evaluate(this ClusterRegistry registry)

@@ -16,8 +16,8 @@ internal sealed class EarlierRules(RulesFile file, string next)
     public string DescribeChanges()
     {
         var lost = _alerts.Except(_nextAlerts).Select(alert => $"{alert.Name} ({alert.Severity})").ToList();
-        return $"{file.Path} may have changes of your site. The new rules have only the changes in the block rules and in "
-            + "the flags of this command"
+        return $"{file.Path} may have changes of your site. The new rules have only the changes in the block rules "
+            + "and in the flags of this command"
             + (lost.Count > 0 ? $". They lack {Check.List(lost)}" : "");
     }
 

@@ -168,7 +168,7 @@ internal sealed class StatusPoll(
         {
             report = report.WithUnread([.. unread.Distinct()]);
         }
-        var alerts = ClusterRuleEvaluator.EvaluateOnce(_rules, report.Analysis);
+        var alerts = OneOffCheck.Evaluate(_rules, report.Analysis);
         return report with { Status = report.Status with { Evaluated = alerts } };
 
         // A read that fails at once, as on a version without its endpoint, is reported by the analysis.
