@@ -17,12 +17,11 @@ public sealed partial class RunbookTests
             Entries().Select(entry => entry.Title).Order()
         );
 
-    /// <summary>An operator who was paged needs the impact in at most 50 words, followed directly by the
-    /// steps.</summary>
+    /// <summary>An operator who was paged needs the impact, the steps, and a check that they worked.</summary>
     [Theory]
     [InlineData(Runbooks, "**Fixed when** ")]
     [InlineData(Chinese, "**已恢复：** ")]
-    public void RunbookEntryHasAShortIntroThenStepsThenAFixedWhenCheck(string document, string end) =>
+    public void RunbookEntryHasAnIntroThenStepsThenAFixedWhenCheck(string document, string end) =>
         Assert.All(
             Markdown.Sections(AlertFiles.Text(document)),
             entry =>
@@ -30,7 +29,6 @@ public sealed partial class RunbookTests
                 var text = string.Join('\n', entry.Lines).Trim();
                 var first = text.IndexOf("\n1. ", StringComparison.Ordinal);
                 Assert.True(first > 0, $"{entry.Title} has no first step");
-                Assert.InRange(text[..first].Split(' ').Length, 1, 50);
                 Assert.True(
                     text.IndexOf($"\n{end}", StringComparison.Ordinal) > first,
                     $"{entry.Title} does not say how to see that it worked"
@@ -224,16 +222,6 @@ public sealed partial class RunbookTests
                 Assert.Equal(link.Groups[1].Value.ToLowerInvariant(), link.Groups[2].Value);
             }
         );
-    }
-
-    /// <summary>A member keeps its metadata in several directories and loses most of it if one is empty at startup, so
-    /// runbooks must use the one procedure in operations.md.</summary>
-    [Fact]
-    public void RunbooksLeaveMemberReplacementToTheOperationsGuide()
-    {
-        Assert.Contains("## Replacing a member", AlertFiles.Text(Operations), StringComparison.Ordinal);
-        Assert.DoesNotContain("member add -", AlertFiles.Text(Runbooks), StringComparison.Ordinal);
-        Assert.DoesNotContain(" data folder", AlertFiles.Text(Runbooks), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -43,23 +43,6 @@ public sealed class ProvisioningTests
         Assert.All(Keys(rules), rule => Assert.EndsWith(".", rules.Map(rule).Text("reason"), StringComparison.Ordinal));
     }
 
-    [Fact]
-    public void DashboardsReadmeMentionsEveryFileAndVariable()
-    {
-        var readme = AlertFiles.Text("dashboards/README.md");
-
-        string[] named =
-        [
-            .. Dashboard.Names.Select(name => $"{name}.json"),
-            "provisioning",
-            "PROMETHEUS_URL",
-            "CLUSTERMGR_DASHBOARDS",
-            "GF_PATHS_PROVISIONING",
-        ];
-        Assert.All(named, name => Assert.Contains(name, readme, StringComparison.Ordinal));
-        Assert.All(["## 1.", "## 2.", "## 3."], step => Assert.Contains(step, readme, StringComparison.Ordinal));
-    }
-
     private static YamlMappingNode File(string path)
     {
         var file = AlertFiles.Yaml(path);

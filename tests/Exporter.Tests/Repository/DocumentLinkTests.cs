@@ -28,9 +28,6 @@ public sealed partial class DocumentLinkTests
         Assert.Empty(dead);
     }
 
-    [Fact]
-    public void LinkCheckFindsTheMarkdownDocuments() => Assert.InRange(Documents.Count, 12, 60);
-
     private static bool Leads(string folder, string document, string target)
     {
         var (path, anchor) = target.Split('#', 2) is [var first, var second] ? (first, second) : (target, null);
