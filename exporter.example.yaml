@@ -25,8 +25,8 @@ clusters:
   # For a sidecar, replace members with beside: http://127.0.0.1:9998. The sidecar discovers the other members,
   # unless you set discover_peers: false.
   # Additional labels for clustermgr_cluster_info and for the cluster's target in /sd.
-  labels:
-    region: eu
+#  labels:
+#    region: eu
   # An HTTP proxy for requests to this cluster. Proxy environment variables are ignored.
 #  proxy_url: http://proxy.example.com:3128
 #  proxy_auth: { username: exporter, password_file: secrets/proxy }
@@ -47,26 +47,28 @@ clusters:
 #  auth:
 #    secret_file: secrets/clustermgr
   # The expected state of each background task, enabled or disabled. A task switch that differs raises an alert.
-  tasks:
-    disk_repair: enabled
-    balance: enabled
-    disk_drop: enabled
-    blob_delete: enabled
-    shard_repair: enabled
-    volume_inspect: enabled
+#  tasks:
+#    disk_repair: enabled
+#    balance: enabled
+#    disk_drop: enabled
+#    blob_delete: enabled
+#    shard_repair: enabled
+#    volume_inspect: enabled
 #    data_inspect: enabled              # from v3.4.0
 #    shard_disk_repair: enabled         # master only
 #    shard_node_blob_delete: enabled    # master only
+#    shard_node_slice_repair: enabled   # master only
 
-- name: prod-z1
+# A second cluster.
+#- name: prod-z1
   # Members can have a name, which replaces host:port in the member label.
-  members:
-  - name: cm-1
-    url: https://clustermgr-1.z1.example.com:9998
-  - name: cm-2
-    url: https://clustermgr-2.z1.example.com:9998
-  - name: cm-3
-    url: https://clustermgr-3.z1.example.com:9998
+#  members:
+#  - name: cm-1
+#    url: https://clustermgr-1.z1.example.com:9998
+#  - name: cm-2
+#    url: https://clustermgr-2.z1.example.com:9998
+#  - name: cm-3
+#    url: https://clustermgr-3.z1.example.com:9998
 #  auth:
 #    secret_env: CLUSTERMGR_SECRET
   # TLS settings for https members behind a TLS-terminating proxy, as in Prometheus' tls_config. Default: the system's
@@ -79,49 +81,50 @@ clusters:
 #    insecure_skip_verify: false
 
 # How often /stat of every member is polled. Default: 5s.
-poll_interval: 5s
+#poll_interval: 5s
 
 # Timeout of one request, including connection, headers and body. Keep it below poll_interval, or polls of an
 # unresponsive member are skipped. A leader may take 10 s to respond after an election; do not raise the timeout for
 # that, since the delay should be reported. Default: 3s.
-timeout: 3s
+#timeout: 3s
 
-# How often the task switches are read from one member. Each switch costs one raft quorum read. Default: 30s.
-task_interval: 30s
+# How often the task switches are read from one member. Each switch costs one raft quorum read. In a healthy
+# cluster, the switches of enabled tasks are read only every five minutes. Default: 30s.
+#task_interval: 30s
 
 # How often disks in an abnormal state are listed. Default: 60s.
-disk_interval: 1m
+#disk_interval: 1m
 
 # How often the registered services are compared with the live services. Default: 60s.
-service_interval: 1m
+#service_interval: 1m
 
 # How often one of the cluster's registered schedulers is polled for the progress of disk repairs and drops.
 # clustermgr's token is never sent to a scheduler. 0 disables these polls. Default: 30s.
-scheduler_interval: 30s
+#scheduler_interval: 30s
 
 # Minimum interval between probes of a healthy blobnode. The total rate is limited to about 20 probes per second. 0
 # disables all probes, including those of proxies and schedulers. Default: 10s.
-probe_interval: 10s
+#probe_interval: 10s
 
 # Minimum interval between reads of a blobnode's /metrics, which reveal hung, slow and corrupt disks. 0 disables these
 # reads. Default: 30s.
-disk_health_interval: 30s
+#disk_health_interval: 30s
 
 # How often all volumes are listed, to find how many units each can still lose: 1m to 24h, or 0 for never. Alerts do not
 # need the scan. It uses at most 2% of one member's time. Default: 0.
-volume_scan_interval: 0
+#volume_scan_interval: 0
 
 # Number of consecutive failed polls after which a member's series are removed from /metrics: 1 to 100. Default: 3.
-stale_after: 3
+#stale_after: 3
 
 # Maximum size of a response body, in bytes, KiB or MiB, from 64KiB to 256MiB. Default: 8MiB.
-max_body_bytes: 8MiB
+#max_body_bytes: 8MiB
 
 # DNS servers that resolve dns+http:// members. Default: the servers in /etc/resolv.conf.
 #dns_servers:
 #- 10.0.0.53:53
 
-# Files with more clusters, each with a `clusters:` list as below. The file name may be a glob pattern. The exporter
+# Files with more clusters, each with a `clusters:` list as above. The file name may be a glob pattern. The exporter
 # checks the files every ten seconds, so added, changed and removed files take effect without a reload.
 #cluster_files:
 #- clusters.d/*.yaml

@@ -1,5 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Terminal;
@@ -23,8 +24,9 @@ internal static class HistoryCommand
             "How far back to list, up to 30d (default: 7d). Example: --since=12h"
         );
         var exporter = new ExporterFlags(
-            $"Running exporter, by URL or unix:/path (default: {ExporterAddress.DefaultUrl})"
+            $"Running exporter, by URL or unix:/path (default: links.exporter, else {ExporterAddress.DefaultUrl})"
         );
+        var file = Flag.Text("--config.file=FILE", "Configuration whose links.exporter names the running exporter.");
         var output = OutputFlag.Create();
         return new CliCommand(
             "history",
@@ -35,7 +37,7 @@ internal static class HistoryCommand
 
             {ExitCodes.DescribeList("the exporter does not answer, or has no such cluster or incident")}
             """,
-            [id, cluster, since, output, .. exporter.All],
+            [id, cluster, since, output, file, .. exporter.All],
             (values, session) =>
             {
                 var incidentId = values.Parse.GetValue(id);
@@ -46,7 +48,9 @@ internal static class HistoryCommand
                     incidentId is not null ? $"id={Uri.EscapeDataString(incidentId)}"
                     : values.Text(cluster) is { } name ? $"since={span}&cluster={Uri.EscapeDataString(name.Text)}"
                     : $"since={span}";
-                var address = exporter.Read(values, new(ExporterAddress.DefaultUrl));
+                var loaded = values.Given(file) is { } path ? ConfigLoader.Load(path.Text, values.Environment) : null;
+                values.Errors.AddRange(loaded?.Errors ?? []);
+                var address = exporter.Read(values, loaded?.Config?.Links.Exporter ?? new(ExporterAddress.DefaultUrl));
                 if (exporter.IsNone(values))
                 {
                     values.Errors.Add($"only a running exporter has a history; give {ExporterFlags.Name}=URL");

@@ -59,6 +59,31 @@ public sealed class InitTests : IDisposable
         Assert.Equal("mine", File.ReadAllText(file));
     }
 
+    [Fact]
+    public void ASecondClusterGetsAnEntryForTheExistingFile()
+    {
+        using var cli = new AdminCliFixture();
+        var init = $"init 10.0.0.1 --output={_folder.Path}";
+        var file = $"{_folder.Path}/exporter.yaml";
+        Assert.Equal(0, cli.Run(init).Exit);
+        Assert.Contains("has this cluster already", cli.Run($"{init} --cluster=z1").Error, StringComparison.Ordinal);
+        var first = File.ReadAllText(file).Replace("10.0.0.", "10.9.0.", StringComparison.Ordinal);
+        File.WriteAllText(file, first);
+        Assert.Contains("--cluster=NAME", cli.Run(init).Error, StringComparison.Ordinal);
+
+        var (exit, output, _) = cli.Run($"{init} --cluster=z1");
+
+        Assert.Equal((1, first), (exit, File.ReadAllText(file)));
+        var entry = Regex.Match(output, "(?s)\n\n(  - name.*?\n)\nNext steps").Groups[1].Value;
+        File.WriteAllText(file, first.Replace("clusters:\n", $"clusters:\n{entry}", StringComparison.Ordinal));
+        Assert.Equal(
+            [("z1", "10.0.0.1:9998"), ("blobstore", "10.9.0.1:9998")],
+            ConfigLoader
+                .Load(file, new Dictionary<string, string>())
+                .Config!.Clusters.Select(cluster => (cluster.Name, cluster.Members[0].Name))
+        );
+    }
+
     [Theory]
     [InlineData("kill 3", "members +blobstore: cannot read 10.0.0.3:9998")]
     [InlineData("process 1 blocked", "blobnodes +blobstore: cannot reach 10.1.0.1:8889")]

@@ -1,3 +1,6 @@
+using ClustermgrExporter.Tests.Cli;
+using ClustermgrExporter.Tests.Exposition;
+
 namespace ClustermgrExporter.Tests.Alerts;
 
 public sealed class AlertingDocumentTests
@@ -51,14 +54,76 @@ public sealed class AlertingDocumentTests
         Assert.NotEqual(0, (await TestAsync(folder)).Exit);
     }
 
+    /// <summary>The input is what the exporter shows while the leader is killed, and later the next one.</summary>
+    [Fact]
+    public async Task DocumentedRuleNamesEachNewLeader()
+    {
+        var clock = new StatusCliFixture().Clock;
+        using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, clock);
+        var config = new ExporterConfig { Clusters = [StatusCliFixture.Config(cluster)] };
+        var exporter = new SimulatedExporter("exporter", config, () => new SimulatorHandler([cluster], clock), clock);
+        List<Dictionary<string, string>> scrapes = [];
+        List<string> checks = [];
+        RunMinutes(2, expectsAlert: false);
+        cluster.Kill(1);
+        RunMinutes(1, expectsAlert: true);
+        SimulatorCommands.Execute(cluster, "start 1");
+        RunMinutes(1, expectsAlert: true);
+        cluster.Kill(cluster.Leader!.Value);
+        RunMinutes(1, expectsAlert: true);
+        RunMinutes(10, expectsAlert: false);
+        exporter.Stop();
+
+        var input =
+            from series in scrapes.SelectMany(scrape => scrape.Keys).Distinct()
+            let values = scrapes.Select(scrape => scrape.GetValueOrDefault(series, "stale"))
+            select $"{{ series: '{series}', values: '{string.Join(' ', values)}' }}";
+        using var folder = new TempFolder();
+        folder.Write("leader.rules.yaml", ReadRule("Each change of leader"));
+        folder.Write(
+            "my.test.yaml",
+            "rule_files: [leader.rules.yaml]\nevaluation_interval: 15s\n"
+                + $"tests: [{{ interval: 15s, input_series: [{string.Join(',', input)}], "
+                + $"alert_rule_test: [{string.Join(',', checks)}] }}]"
+        );
+        var (exit, output) = await TestAsync(folder);
+        Assert.True(exit == 0, output);
+
+        void RunMinutes(int minutes, bool expectsAlert)
+        {
+            for (var scrape = 0; scrape < 4 * minutes; scrape++)
+            {
+                clock.Advance(TimeSpan.FromSeconds(15));
+                var page = Encoding.UTF8.GetString(Samples.Bytes(MetricsFormat.Text004, exporter.Analysis!));
+                scrapes.Add(
+                    Regex
+                        .Matches(page, @"(?m)^(clustermgr_raft_\S+) (\S+)$")
+                        .ToDictionary(line => line.Groups[1].Value, line => line.Groups[2].Value)
+                );
+            }
+            var (name, leader) = (config.Clusters[0].Name, $"10.0.0.{cluster.Leader}:9998");
+            var alert =
+                $"{{ exp_labels: {{ cluster: {name}, member: '{leader}', severity: warning }}, "
+                + $"exp_annotations: {{ summary: '{leader} is the new leader of {name}' }} }}";
+            checks.Add(
+                $"{{ alertname: MyClustermgrLeaderChanged, eval_time: {15 * (scrapes.Count - 1)}s, "
+                    + $"exp_alerts: [{(expectsAlert ? alert : "")}] }}"
+            );
+        }
+    }
+
+    private static string ReadRule(string title)
+    {
+        var section = Markdown.Sections(Text()).Single(section => section.Title == title);
+        return Markdown.Blocks(section.Lines).Single(block => block.Language == "yaml").Text;
+    }
+
     /// <summary>Writes the document's example rule, after applying the change, and its promtool test to a temporary
     /// directory.</summary>
     private static TempFolder Example(Func<string, string> change)
     {
-        var section = Markdown.Sections(Text()).Single(section => section.Title == "A rule of your own");
-        var rule = Markdown.Blocks(section.Lines).Single(block => block.Language == "yaml").Text;
         var folder = new TempFolder();
-        folder.Write("my.rules.yaml", change(rule));
+        folder.Write("my.rules.yaml", change(ReadRule("A rule of your own")));
         folder.Write("my.test.yaml", Expected);
         return folder;
     }

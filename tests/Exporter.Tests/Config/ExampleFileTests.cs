@@ -7,7 +7,7 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     private static readonly Dictionary<string, string> Environment = new() { ["CLUSTERMGR_SECRET"] = "s" };
 
     private static string Complete =>
-        Regex.Replace(Example, @"^#(?=alerting:|links:|paging:| {2,}(?:- )?\w+:)", "", RegexOptions.Multiline);
+        Regex.Replace(Example, @"^#(?=alerting:|links:|paging:|- name:| {2,}(?:- )?\w+:)", "", RegexOptions.Multiline);
 
     private static string Locate()
     {
@@ -25,13 +25,16 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
         var result = ConfigLoader.Load(Locate(), new Dictionary<string, string>());
         Assert.Empty(result.Errors);
         Assert.Empty(result.Warnings);
-        Assert.Equal(["prod-z0", "prod-z1"], result.Config!.Clusters.Select(cluster => cluster.Name));
+        var cluster = Assert.Single(result.Config!.Clusters);
+        Assert.Empty(cluster.Labels);
+        Assert.Empty(cluster.Tasks);
     }
 
     [Fact]
     public void ExampleConfigUsesTheDefaultValues()
     {
-        var config = ConfigLoader.Load(Locate(), new Dictionary<string, string>()).Config!;
+        var withDefaults = Regex.Replace(Example, @"(?m)^#(?=\w+: \d)", "");
+        var config = ConfigLoader.Parse(withDefaults, "exporter.example.yaml", folder.Root, Environment).Config!;
         var defaults = new ExporterConfig { Clusters = config.Clusters, RuleSettings = new(RuleProfile.Compact, []) };
         Assert.Equal(defaults, config);
     }

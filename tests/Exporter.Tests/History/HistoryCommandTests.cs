@@ -14,6 +14,7 @@ public sealed class HistoryCommandTests
         @"^# prod: No client can write.*\n(.*\n)+\| 2025-12-31 02:10:40 \| Alert MemberHangs fired \|"
     )]
     [InlineData("11111111 -o json", 0, "\"impact\": \"all_clients\"")]
+    [InlineData("--config.file=FILE", 0, "11111111")]
     [InlineData("111", 0, "^# prod: No client can write")]
     [InlineData("99999999", 2, "there is no incident \"99999999\"")]
     [InlineData("--cluster=prd", 2, "no cluster \"prd\" is configured.*prod")]
@@ -27,7 +28,16 @@ public sealed class HistoryCommandTests
             CreateReadTransport = _ => throw new InvalidOperationException("no member is asked"),
             CreateWriteTransport = _ => throw new InvalidOperationException("no member is asked"),
         };
-        var line = $"history --exporter={site.Http.BaseAddress} {arguments}".TrimEnd().Split(' ');
+        using var folder = new TempFolder();
+        var file = folder.Write(
+            "exporter.yaml",
+            $"clusters: [{{ name: prod, beside: http://127.0.0.1:1 }}]\n"
+                + $"links: {{ exporter: '{site.Http.BaseAddress}' }}"
+        );
+        var flags = arguments.Contains("FILE", StringComparison.Ordinal)
+            ? arguments.Replace("FILE", file, StringComparison.Ordinal)
+            : $"--exporter={site.Http.BaseAddress} {arguments}";
+        var line = $"history {flags}".TrimEnd().Split(' ');
 
         var exited = await CommandLine
             .Parse(CommandLine.Create(() => session), line)

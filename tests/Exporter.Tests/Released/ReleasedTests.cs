@@ -25,12 +25,15 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
             Versions.Select(row => row.Data)
         );
 
-    /// <summary>A series may gain labels.</summary>
+    /// <summary>A series may gain labels. One of the type info is a gauge, which keeps its name everywhere.</summary>
     [Theory]
     [MemberData(nameof(Versions))]
     public void ReleasedSeriesKeepTheirNameTypeAndLabels(string version) =>
         AssertKept(
-            Lines($"{version}/series.txt"),
+            [
+                .. Lines($"{version}/series.txt")
+                    .Select(line => line.Replace(" info ", " gauge ", StringComparison.Ordinal)),
+            ],
             Catalogue
                 .Cluster.Select(entry => entry.Family)
                 .Append(PageFamilies.Tickets.Family)

@@ -8,7 +8,8 @@ namespace ClustermgrExporter.Commands.Setup;
 /// <summary>The configuration and the cluster of a running Alertmanager.</summary>
 internal sealed class AlertmanagerStatus
 {
-    private const string ChildRoute = """{ matchers: ['alertname=~"Clustermgr.+"'], group_by: [alertname, cluster] }""";
+    private const string ChildRoute =
+        """{ matchers: ['alertname=~"Clustermgr.+"'], group_by: [alertname, cluster], group_interval: 30s }""";
 
     private readonly YamlNode _config;
     private readonly AlertRoute _root;

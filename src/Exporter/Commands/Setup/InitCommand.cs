@@ -13,6 +13,7 @@ internal static class InitCommand
         Find a cluster from one member, and write the files that monitor it.
 
         It writes a configuration, a scrape job, the compact rules and the dashboards, and never overwrites a file.
+        For a further cluster, it prints the entry to add to the configuration.
 
         Exit code: 0 written, 1 not all members were found or a file cannot be written, 2 a flag is invalid.
 
@@ -111,7 +112,10 @@ internal static class InitCommand
                             .Members.Select(member => $"{cluster.Members[0].Url.Scheme}://{member.Address}")
                             .Order(StringComparer.Ordinal)
                         : source.Urls.Select(url => url.Text);
-                    return Write(new(directory, cluster, [.. members], services, values.IsSet(helm)), session);
+                    var setup = new SetupFiles(directory, cluster, [.. members], services, values.IsSet(helm));
+                    return File.Exists(setup.ConfigPath)
+                        ? AdviseAddition(setup, values.Environment, session)
+                        : Write(setup, session);
                 };
             }
         );
@@ -158,6 +162,29 @@ internal static class InitCommand
             Directory.CreateDirectory(path);
             FileOwner.InheritGroup(path);
         }
+    }
+
+    private static int AdviseAddition(
+        SetupFiles setup,
+        IReadOnlyDictionary<string, string> environment,
+        AdminSession session
+    )
+    {
+        // Helm's values, or a file whose secrets this user cannot read, tell no clusters.
+        var listed = ConfigLoader.Load(setup.ConfigPath, environment).Config?.Clusters ?? [];
+        var urls = setup.Members.Select(member => new Uri(member)).ToList();
+        var same = listed.FirstOrDefault(cluster => cluster.Members.Any(member => urls.Contains(member.Url)));
+        var obstacle =
+            same is not null ? $", and has this cluster already, as {same.Name}"
+            : listed.Any(cluster => cluster.Name == setup.Cluster.Name)
+                ? $", and has a cluster {setup.Cluster.Name} already; name this one with --cluster=NAME"
+            : "";
+        session.WriteError($"nothing was written: {setup.ConfigPath} exists{obstacle}");
+        if (obstacle.Length == 0)
+        {
+            session.Out.Write($"\n{setup.DescribeAddition()}\n");
+        }
+        return ExitCodes.Failed;
     }
 
     private static int Write(SetupFiles setup, AdminSession session)

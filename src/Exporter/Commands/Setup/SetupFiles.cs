@@ -40,6 +40,9 @@ internal sealed record SetupFiles(
             .Where(secret => secret.File is not null)
             .Select(secret => (secret.Section, secret.Key, Path.GetFullPath(secret.File!)));
 
+    /// <summary>The file that lists the clusters.</summary>
+    public string ConfigPath => Path.Combine(Directory, IsForHelm ? "values.yaml" : "exporter.yaml");
+
     public IEnumerable<(string Name, string Text)> Render() =>
         IsForHelm
             ?
@@ -107,8 +110,37 @@ internal sealed record SetupFiles(
                     + "--prometheus=http://localhost:9090",
                 $"If you use Grafana, import the files in {Locate("dashboards")}.",
             ];
-        return string.Join('\n', steps.Select((step, index) => $"{index + 1}. {step.ReplaceLineEndings("\n     ")}"));
+        return $"{Number(steps)}\n\nOne exporter watches many clusters. If you run one already, skip these steps: "
+            + $"add the entry under \"clusters:\" in {ShellText.Quote(ConfigPath)} to its configuration, "
+            + "and reload it.";
     }
+
+    /// <summary>Says how to add the cluster to a configuration that exists.</summary>
+    public string DescribeAddition()
+    {
+        var file = ShellText.Quote(ConfigPath);
+        var entry = RenderCluster().Skip(1).Select(line => IsForHelm ? $"  {line}" : line);
+        string[] steps = IsForHelm
+            ?
+            [
+                .. Secrets.Select(secret =>
+                    $"Make sure that the key {secret.Key} of your Secret has the content of {secret.File}."
+                ),
+                "Upgrade the release:\nhelm upgrade clustermgr-exporter "
+                    + $"deploy/helm/clustermgr-exporter -n monitoring -f {file}",
+            ]
+            :
+            [
+                "Restart the exporter, or send it SIGHUP. Prometheus needs no change.",
+                $"Check the setup:\nclustermgr-exporter doctor --config.file={file} "
+                    + "--prometheus=http://localhost:9090",
+            ];
+        return $"To watch {Cluster.Name} too, insert these lines below \"clusters:\" in {file}:\n\n"
+            + $"{Join(entry)}\nNext steps:\n{Number(steps)}";
+    }
+
+    private static string Number(string[] steps) =>
+        string.Join('\n', steps.Select((step, index) => $"{index + 1}. {step.ReplaceLineEndings("\n     ")}"));
 
     private string Locate(string file) => ShellText.Quote(Path.Combine(Directory, file));
 
