@@ -8,7 +8,7 @@
 # recorded series have only that label. `rules --set` changes the numbers that are marked as thresholds.
 groups:
 # Each page is a vote of the exporters that were scraped in the last 70 s, in which 0 overrules 1. Samples can
-# arrive late, so without such a vote an older 1 counts, and also an older 0 if all samples of the cluster are late.
+# arrive late, so without such a vote an older one counts, unless the last votes of the past five minutes disagree.
 # While nobody votes, the last recorded vote stands. The texts come from the exporter, or else are fixed.
 #
 # Review only the first alert. The others of this group are generated copies that differ in their name. TestPage is
@@ -21,8 +21,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="quorum_down"} and last_over_time(clustermgr_page{page="quorum_down"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="quorum_down"} == 1
-          or clustermgr_page{page="quorum_down"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="quorum_down"} or last_over_time(clustermgr_page{page="quorum_down"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="quorum_down"}[15m])),
@@ -83,8 +83,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="data_at_risk"} and last_over_time(clustermgr_page{page="data_at_risk"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="data_at_risk"} == 1
-          or clustermgr_page{page="data_at_risk"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="data_at_risk"} or last_over_time(clustermgr_page{page="data_at_risk"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="data_at_risk"}[15m])),
@@ -98,8 +98,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="all_clients_fail"} and last_over_time(clustermgr_page{page="all_clients_fail"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="all_clients_fail"} == 1
-          or clustermgr_page{page="all_clients_fail"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="all_clients_fail"} or last_over_time(clustermgr_page{page="all_clients_fail"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="all_clients_fail"}[15m])),
@@ -113,8 +113,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="some_clients_fail"} and last_over_time(clustermgr_page{page="some_clients_fail"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="some_clients_fail"} == 1
-          or clustermgr_page{page="some_clients_fail"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="some_clients_fail"} or last_over_time(clustermgr_page{page="some_clients_fail"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="some_clients_fail"}[15m])),
@@ -128,8 +128,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="member_fault"} and last_over_time(clustermgr_page{page="member_fault"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="member_fault"} == 1
-          or clustermgr_page{page="member_fault"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="member_fault"} or last_over_time(clustermgr_page{page="member_fault"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="member_fault"}[15m])),
@@ -143,8 +143,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="hosts_down"} and last_over_time(clustermgr_page{page="hosts_down"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="hosts_down"} == 1
-          or clustermgr_page{page="hosts_down"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="hosts_down"} or last_over_time(clustermgr_page{page="hosts_down"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="hosts_down"}[15m])),
@@ -158,8 +158,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="out_of_space"} and last_over_time(clustermgr_page{page="out_of_space"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="out_of_space"} == 1
-          or clustermgr_page{page="out_of_space"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="out_of_space"} or last_over_time(clustermgr_page{page="out_of_space"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="out_of_space"}[15m])),
@@ -173,8 +173,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="disk_hung"} and last_over_time(clustermgr_page{page="disk_hung"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="disk_hung"} == 1
-          or clustermgr_page{page="disk_hung"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="disk_hung"} or last_over_time(clustermgr_page{page="disk_hung"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_hung"}[15m])),
@@ -188,8 +188,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="disk_broken"} and last_over_time(clustermgr_page{page="disk_broken"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="disk_broken"} == 1
-          or clustermgr_page{page="disk_broken"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="disk_broken"} or last_over_time(clustermgr_page{page="disk_broken"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="disk_broken"}[15m])),
@@ -203,8 +203,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="repair_blocked"} and last_over_time(clustermgr_page{page="repair_blocked"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="repair_blocked"} == 1
-          or clustermgr_page{page="repair_blocked"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="repair_blocked"} or last_over_time(clustermgr_page{page="repair_blocked"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="repair_blocked"}[15m])),
@@ -218,8 +218,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="monitoring_blind"} and last_over_time(clustermgr_page{page="monitoring_blind"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="monitoring_blind"} == 1
-          or clustermgr_page{page="monitoring_blind"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="monitoring_blind"} or last_over_time(clustermgr_page{page="monitoring_blind"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="monitoring_blind"}[15m])),
@@ -233,8 +233,8 @@ groups:
       (
         min by (cluster, exported_cluster, page, subject, host, disk_id) (
           clustermgr_page{page="test_page"} and last_over_time(clustermgr_page{page="test_page"}[70s]))
-        or min by (cluster, exported_cluster, page, subject, host, disk_id) (clustermgr_page{page="test_page"} == 1
-          or clustermgr_page{page="test_page"} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+        or min by (cluster, exported_cluster, page, subject, host, disk_id) (
+          clustermgr_page{page="test_page"} or last_over_time(clustermgr_page{page="test_page"}[5m]) == 0) == 1
         or on (cluster, exported_cluster, page, subject, host, disk_id) label_replace(
           min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
             last_over_time(cubefs_cluster_page:clustermgr_page:min{page="test_page"}[2m])),
@@ -250,7 +250,8 @@ groups:
       min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(
         # Exporters vote on a page that is firing, or was recorded as open.
         (last_over_time(clustermgr_page[70s])
-          or clustermgr_page unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s]))
+          or clustermgr_page unless on (cluster, exported_cluster, page, subject) (last_over_time(clustermgr_page[5m]) == 0
+            and on (cluster, exported_cluster, page, subject) last_over_time(clustermgr_page[5m]) == 1))
         and on (cluster, page, subject) label_replace(
           max by (cubefs_cluster, page, subject) (
             last_over_time(ALERTS{page!=""}[2m]) or last_over_time(cubefs_cluster_page:clustermgr_page:min[1h]) == 1),
@@ -261,7 +262,8 @@ groups:
         label_replace(min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
           last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1, "cluster", "$1", "cubefs_cluster", "(.+)")
         and on (cluster, exported_cluster, page) (last_over_time(clustermgr_page{subject=""}[70s])
-          or clustermgr_page{subject=""} unless on (cluster, exported_cluster) last_over_time(clustermgr_up[70s])) == 0)
+          or clustermgr_page{subject=""} unless on (cluster, exported_cluster, page)
+            last_over_time(clustermgr_page[5m]) == 1) == 0)
       # Its cluster was retired, removed or simulated, and is no longer scraped: it ends.
       or 0 * (min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (
         last_over_time(cubefs_cluster_page:clustermgr_page:min[1h])) == 1)

@@ -64,6 +64,28 @@ public sealed class PrintedAgainTests : IDisposable
         Assert.Equal("# second", File.ReadAllText($"{_folder.Path}/own.yaml.previous.2"));
     }
 
+    /// <summary>Not even root can write to /proc/self/fd.</summary>
+    [Fact]
+    public void TheCopyIsTemporaryIfTheConfigurationsDirectoryIsReadOnly()
+    {
+        using var config = File.OpenHandle(
+            _folder.Write("exporter.yaml", "clusters: [{ name: a, members: [http://a:1] }]")
+        );
+        File.WriteAllText(Rules, "# mine");
+
+        var (exit, _, error) = CommandOutput.Run(
+            "rules",
+            $"--config.file=/proc/self/fd/{config.DangerousGetHandle()}",
+            "--profile=compact",
+            $"--output={Rules}"
+        );
+
+        Assert.True(exit == ExitCodes.Done, error);
+        var copy = Regex.Match(error, "rules are in (.*);").Groups[1].Value;
+        Assert.Equal("# mine", File.ReadAllText(copy));
+        File.Delete(copy);
+    }
+
     [Fact]
     public void RulesFromTheBlockAloneAreReplacedWithoutACopyUnlessTheyWereEdited()
     {

@@ -40,9 +40,13 @@ internal sealed class RulesOutput
         {
             if (Replaced is not null && new EarlierRules(Replaced, text).IsChanged)
             {
-                var copy = KeepCopy(
-                    configFile is null ? Path.GetTempPath() : Path.GetDirectoryName(Path.GetFullPath(configFile))!
-                );
+                var beside = configFile is null ? null : Path.GetDirectoryName(Path.GetFullPath(configFile));
+                var copy =
+                    (beside is null ? null : KeepCopy(beside))
+                    ?? KeepCopy(Path.GetTempPath())
+                    ?? throw new IOException(
+                        "it may have changes of your site, and no copy can be kept; set TMPDIR to a writable directory"
+                    );
                 session.WriteError($"the replaced rules are in {copy}; compare the two files, and delete it");
             }
             AtomicFile.Write(_path, Encoding.UTF8.GetBytes(text));
@@ -57,7 +61,8 @@ internal sealed class RulesOutput
         return ExitCodes.Done;
     }
 
-    private string KeepCopy(string directory)
+    /// <summary>Returns the path of the copy, or null if it cannot be written.</summary>
+    private string? KeepCopy(string directory)
     {
         var name = Path.Combine(directory, $"{Path.GetFileName(_path)}.previous");
         var copy = Enumerable
@@ -71,10 +76,7 @@ internal sealed class RulesOutput
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new IOException(
-                $"it may have changes of your site, and {copy} cannot be written; move it away first",
-                e
-            );
+            return null;
         }
     }
 }
