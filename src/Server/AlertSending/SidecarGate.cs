@@ -61,14 +61,13 @@ internal sealed class SidecarGate
     /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
     public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
 
-    /// <summary>The last sidecar that sends an alert resolves it. If that one has died, the alert expires. A sidecar
-    /// that has given no report may be cut off, and send any alert, while its member does not answer.</summary>
+    /// <summary>The last sidecar that sends an alert resolves it. One that does not answer holds nothing open: while
+    /// an alert stays open, the next fault notifies nobody.</summary>
     public bool MayResolve(string key) =>
-        _snapshot!.Sidecars.All(peer =>
-            peer.LastReport is { } report
-                ? !report.Sending.Contains(key)
-                : peer.State == SidecarState.NeverSeen
-                    || _snapshot.Members.Any(member => member.Name == peer.Member && member.Up)
+        !_snapshot!.IsCutOff
+        && !_snapshot.Sidecars.Any(peer =>
+            peer is { State: SidecarState.Voting or SidecarState.WithoutVote, LastReport: { } report }
+            && report.Sending.Contains(key)
         );
 
     /// <summary>A sidecar without a vote may have resolved a page whose fault is gone, or that this one has only

@@ -24,7 +24,7 @@ internal sealed class PeerDiscovery(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan VoteInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan VoteInterval = SidecarRecord.QueryInterval;
 
     private readonly CancellationTokenSource _stop = new();
     private readonly CollectorFactory _collectors = new(time);
@@ -223,7 +223,15 @@ internal sealed class PeerDiscovery(
             var known = poller.Publication.Snapshot.Sidecars.FirstOrDefault(sidecar =>
                 (sidecar.Member, sidecar.Node) == (peer.Name, peer.Node)
             );
-            return _sidecars.ReadAsync(LocateSidecar(peer), cluster.Name, peer, known, connections, ct);
+            return _sidecars.ReadAsync(
+                LocateSidecar(peer),
+                cluster.Name,
+                peer,
+                known,
+                _config!.PollInterval,
+                connections,
+                ct
+            );
         }
     }
 

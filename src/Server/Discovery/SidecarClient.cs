@@ -64,13 +64,14 @@ internal sealed class SidecarClient(TimeProvider time)
         string cluster,
         FoundPeer peer,
         SidecarRecord? known,
+        TimeSpan pollInterval,
         HttpMessageHandler connections,
         CancellationToken ct
     )
     {
         var (isAnswered, report) = await GetAsync(exporter, "api/v1/exporter", ReadReport, connections, ct);
         known ??= new(peer.Name, peer.Node, peer.HasSidecar ? SidecarState.Gone : SidecarState.NeverSeen);
-        return isAnswered ? known.AddAnswer(report) : known.AddMiss();
+        return isAnswered ? known.AddAnswer(report, pollInterval) : known.AddMiss();
 
         SidecarReport? ReadReport(PeerAnswer? answer) =>
             answer?.Sidecar is { } read

@@ -48,11 +48,24 @@ public sealed class SidecarGateTests
     }
 
     [Fact]
-    public void AnAlertThatAnotherSidecarMayStillSendIsNotResolved()
+    public void AnAlertIsResolvedUnlessAnotherSidecarStillSendsItOrThisOneIsCutOff()
     {
-        Assert.Equal("---", Play(".pc", gate => gate.MayResolve("sent")));
-        Assert.Equal("+++", Play(".pc", gate => gate.MayResolve("another")));
+        Assert.Equal("-+-", Play(".pc", gate => gate.MayResolve("sent")));
+        Assert.Equal("++-", Play(".pc", gate => gate.MayResolve("another")));
         Assert.Equal("+--", Play(".pc", gate => gate.RepeatsResolved));
+    }
+
+    [Theory]
+    [InlineData(5, 30)]
+    [InlineData(60, 120)]
+    public void AnUnchangedReportVotesForHalfAMinuteOrTwoPolls(int pollSeconds, int seconds)
+    {
+        var peer = new SidecarRecord("a", 1, SidecarState.NeverSeen);
+        var states = Enumerable
+            .Range(0, 100)
+            .Select(_ => (peer = peer.AddAnswer(Report, TimeSpan.FromSeconds(pollSeconds))).State);
+
+        Assert.Equal(seconds, 5 * (states.Count(state => state == SidecarState.Voting) - 1));
     }
 
     private static Page CreatePage(PageState state) =>

@@ -34,6 +34,7 @@ public sealed class SidecarClientTests
             "prod",
             new(2, "cm-2", "http://127.0.0.1:9998"),
             known: null,
+            TimeSpan.FromSeconds(5),
             peer,
             TestContext.Current.CancellationToken
         );
@@ -63,6 +64,7 @@ public sealed class SidecarClientTests
             "prod",
             new(2, "cm-2", "http://127.0.0.1:9998"),
             known: null,
+            TimeSpan.FromSeconds(5),
             peer,
             TestContext.Current.CancellationToken
         );

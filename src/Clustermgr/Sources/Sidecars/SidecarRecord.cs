@@ -14,14 +14,15 @@ public enum SidecarState
 }
 
 /// <summary>What a sidecar knows of the sidecar of another member.</summary>
-/// <param name="LastReport">Kept while that sidecar does not answer, because it may still send those alerts.</param>
 public sealed record SidecarRecord(string Member, ulong Node, SidecarState State, SidecarReport? LastReport = null)
 {
     /// <summary>A vote outlasts this many unanswered requests, so that one lost packet lets no page through.</summary>
     private const int MaxMisses = 2;
 
-    /// <summary>A vote outlasts this many equal reports, which take half a minute.</summary>
-    private const int MaxRepeats = 6;
+    public static readonly TimeSpan QueryInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>A vote outlasts equal reports for this long, or for two polls if that is longer.</summary>
+    private static readonly TimeSpan MaxUnchanged = TimeSpan.FromSeconds(30);
 
     private int Misses { get; init; }
 
@@ -49,13 +50,14 @@ public sealed record SidecarRecord(string Member, ulong Node, SidecarState State
         };
 
     /// <param name="report">Null if the answer has no report for this cluster.</param>
-    public SidecarRecord AddAnswer(SidecarReport? report)
+    public SidecarRecord AddAnswer(SidecarReport? report, TimeSpan pollInterval)
     {
         // The clocks of two hosts can differ, so only a change of the time shows that a report is fresh.
         var repeats = report?.PolledAt == LastReport?.PolledAt ? Repeats + 1 : 0;
+        var unchanged = repeats * QueryInterval;
         var state =
             report?.PolledAt is null ? SidecarState.WithoutVote
-            : repeats > MaxRepeats ? SidecarState.Stalled
+            : unchanged > MaxUnchanged && unchanged > 2 * pollInterval ? SidecarState.Stalled
             : SidecarState.Voting;
         return new(Member, Node, state, report) { Repeats = repeats };
     }
