@@ -23,17 +23,18 @@ public sealed class TaskCommandTests : IDisposable
                 AdminResult.Done,
                 """
                 prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
-                  SWITCH                  STATE        VALUE      EXPECTED  NOTE
-                  disk_repair             ineffective  "Enable"   -         off: only "true" enables
-                  balance                 disabled     "Disable"  -
-                  disk_drop               enabled      "true"     -
-                  blob_delete             enabled      "true"     -
-                  shard_repair            enabled      "true"     -
-                  volume_inspect          enabled      "true"     -
-                  data_inspect            unset        -          -         read from v3.4.0 on
-                  shard_disk_repair       enabled      "true"     -
-                  shard_node_blob_delete  enabled      "true"     -
-                  vol_inspect             ineffective  "true"     -         nothing reads it: volume_inspect is meant
+                  SWITCH                   STATE        VALUE      EXPECTED  NOTE
+                  disk_repair              ineffective  "Enable"   -         off: only "true" enables
+                  balance                  disabled     "Disable"  -
+                  disk_drop                enabled      "true"     -
+                  blob_delete              enabled      "true"     -
+                  shard_repair             enabled      "true"     -
+                  volume_inspect           enabled      "true"     -
+                  data_inspect             unset        -          -         read from v3.4.0 on
+                  shard_disk_repair        enabled      "true"     -
+                  shard_node_blob_delete   enabled      "true"     -
+                  shard_node_slice_repair  enabled      "true"     -
+                  vol_inspect              ineffective  "true"     -         nothing reads it: volume_inspect is meant
 
                 """,
                 ""
@@ -149,7 +150,7 @@ public sealed class TaskCommandTests : IDisposable
             (AdminResult.Undetermined, "unknown switches could not be read: each read needs a quorum\n"),
             (exit, error)
         );
-        Assert.Contains("disk_repair             unknown  -", output, StringComparison.Ordinal);
+        Assert.Contains("disk_repair              unknown  -", output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -220,8 +221,8 @@ public sealed class TaskCommandTests : IDisposable
     [InlineData(
         "disable frobnicate --yes",
         "refused: \"frobnicate\" is not a switch that any version reads; known: disk_repair, balance, disk_drop, "
-            + "blob_delete, shard_repair, volume_inspect, data_inspect, shard_disk_repair, shard_node_blob_delete; "
-            + "--force sends it\n"
+            + "blob_delete, shard_repair, volume_inspect, data_inspect, shard_disk_repair, shard_node_blob_delete, "
+            + "shard_node_slice_repair; --force sends it\n"
     )]
     public void TaskCommandsRefuseASwitchThatCubeFsDoesNotRead(string call, string why)
     {

@@ -147,7 +147,7 @@ public sealed class RulesBlockTests : IDisposable
         Assert.Equal(ExitCodes.Done, exit);
         Assert.Equal(
             CommandOutput.Run("rules", "--profile=compact", "--set=DiskBroken.severity=warning").Output,
-            output
+            output[..output.LastIndexOf("# Generated from", StringComparison.Ordinal)]
         );
     }
 
