@@ -30,12 +30,12 @@ internal sealed partial class AlertTemplate
     /// <exception cref="FormatException">The template is invalid, or uses an unsupported feature.</exception>
     public static AlertTemplate Parse(string text)
     {
-        // After the split, even indexes hold literal text and odd indexes hold the contents of {{ }}.
-        var parts = Action.Split(text);
-        if (parts.Length / 2 + text.Count(letter => letter == '(') > MaxParts)
+        if (text.AsSpan().Count("{{") + text.AsSpan().Count('(') > MaxParts)
         {
             throw new FormatException($"the template has more than {MaxParts} actions and parentheses");
         }
+        // After the split, even indexes hold literal text and odd indexes hold the contents of {{ }}.
+        var parts = Action.Split(text);
         if (parts.Where((_, i) => i % 2 == 0).Any(part => part.Contains("{{", StringComparison.Ordinal)))
         {
             throw new FormatException("{{ is not closed");

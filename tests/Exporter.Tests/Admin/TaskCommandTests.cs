@@ -33,7 +33,7 @@ public sealed class TaskCommandTests : IDisposable
                   data_inspect             unset        -          -         read from v3.4.0 on
                   shard_disk_repair        enabled      "true"     -
                   shard_node_blob_delete   enabled      "true"     -
-                  shard_node_slice_repair  enabled      "true"     -
+                  shard_node_slice_repair  unset        -          -         read by master only
                   vol_inspect              ineffective  "true"     -         nothing reads it: volume_inspect is meant
 
                 """,

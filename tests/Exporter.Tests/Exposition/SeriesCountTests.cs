@@ -5,7 +5,8 @@ namespace ClustermgrExporter.Tests.Exposition;
 /// <summary>Limits the number of series that one cluster adds to Prometheus.</summary>
 public sealed class SeriesCountTests
 {
-    /// <summary>The goal is 330. Two more are the votes that overrule an inferred failure of clients.</summary>
+    /// <summary>The goal is 330. Two more are the votes that overrule an inferred failure of clients, and four
+    /// belong to the switch shard_node_slice_repair.</summary>
     private const int Most = 336;
 
     [Fact]
