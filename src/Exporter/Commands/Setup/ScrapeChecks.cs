@@ -215,7 +215,8 @@ internal sealed class ScrapeChecks(
             return Check.Fail(
                 Link,
                 $"series or labels of {Check.List(missing)} are missing",
-                $"scrape the exporter that watches it, and check {(hasTargets ? "metric" : "write")}_relabel_configs"
+                "if it is new, wait for one scrape; otherwise scrape the exporter that watches it, "
+                    + $"and check {(hasTargets ? "metric" : "write")}_relabel_configs"
             );
         }
         return await store.QueryAsync("count(clustermgr_command_info)", ct) is []
