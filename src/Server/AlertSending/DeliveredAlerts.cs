@@ -74,7 +74,7 @@ internal sealed class DeliveredAlerts
             .Concat(
                 from delivered in _delivered.Values
                 where delivered.EndedAt is not null && !_firing.Alerts.ContainsKey(delivered.Message.Key)
-                where _firing.Gate?.MayResolve(delivered.Message.Key) is not false
+                where _firing.Gate?.MayResolve(delivered.Message) is not false
                 where
                     !delivered.Message.Resolved
                     || (_firing.Gate?.RepeatsResolved is not false && IsResendDue(delivered))

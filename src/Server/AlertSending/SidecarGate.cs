@@ -61,13 +61,16 @@ internal sealed class SidecarGate
     /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
     public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
 
-    /// <summary>The last sidecar that sends an alert resolves it. One that does not answer holds nothing open: while
-    /// an alert stays open, the next fault notifies nobody.</summary>
-    public bool MayResolve(string key) =>
+    /// <summary>The last sidecar that sends an alert resolves it. A silent one may be cut off and still send, so its
+    /// alerts are left to expire. QuorumDown is not: the next loss of the quorum must notify.</summary>
+    public bool MayResolve(AlertMessage alert) =>
         !_snapshot!.IsCutOff
         && !_snapshot.Sidecars.Any(peer =>
-            peer is { State: SidecarState.Voting or SidecarState.WithoutVote, LastReport: { } report }
-            && report.Sending.Contains(key)
+            peer.LastReport?.Sending.Contains(alert.Key) is true
+            && (
+                peer.State is SidecarState.Voting or SidecarState.WithoutVote
+                || (!IsMemberUp(peer) && !alert.Labels.Contains(new("alertname", "ClustermgrQuorumDown")))
+            )
         );
 
     /// <summary>A sidecar without a vote may have resolved a page whose fault is gone, or that this one has only
@@ -77,6 +80,9 @@ internal sealed class SidecarGate
         && _snapshot!.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
 
     private static bool IsReady(Page page) => page is { IsProven: true, IsOverruled: false };
+
+    private bool IsMemberUp(SidecarRecord peer) =>
+        _snapshot!.Members.Any(member => member.Name == peer.Member && member.Up);
 
     private bool HasWaited(double seconds) =>
         _phase == Phase.Steady || (_phase == Phase.LookingAgain && _now - _phaseBegan >= seconds);

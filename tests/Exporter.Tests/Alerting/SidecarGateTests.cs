@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Clustermgr.Sources.Sidecars;
 using static Clustermgr.Tests.Analysis.Cluster;
 
@@ -6,7 +7,15 @@ namespace ClustermgrExporter.Tests.Alerting;
 /// <summary>Each letter of a row is one evaluation, ten seconds after the previous one.</summary>
 public sealed class SidecarGateTests
 {
-    private static readonly SidecarReport Report = new("prod", 9998, [], ["sent"], [], "1", PolledAt: "now");
+    private static readonly SidecarReport Report = new(
+        "prod",
+        9998,
+        [],
+        ["alertname=ClustermgrDiskHung", "alertname=ClustermgrQuorumDown"],
+        [],
+        "1",
+        PolledAt: "now"
+    );
 
     /// <param name="network">"." all is well; "a" Alertmanager fails; "x" Alertmanager and the peers fail; "p" the
     /// peers fail; "c" the sidecar is cut off, and reaches Alertmanager.</param>
@@ -47,13 +56,21 @@ public sealed class SidecarGateTests
         Assert.Equal("--", Play("..", gate => gate.MayOpen(page)));
     }
 
-    [Fact]
-    public void AnAlertIsResolvedUnlessAnotherSidecarStillSendsItOrThisOneIsCutOff()
+    /// <summary>"h": the peer's host is unreachable.</summary>
+    [Theory]
+    [InlineData("ClustermgrDiskHung", "-+--")]
+    [InlineData("ClustermgrQuorumDown", "-++-")]
+    [InlineData("ClustermgrHostsDown", "+++-")]
+    public void AnAlertIsResolvedUnlessAnotherSidecarMayStillSendIt(string name, string resolves)
     {
-        Assert.Equal("-+-", Play(".pc", gate => gate.MayResolve("sent")));
-        Assert.Equal("++-", Play(".pc", gate => gate.MayResolve("another")));
-        Assert.Equal("+--", Play(".pc", gate => gate.RepeatsResolved));
+        var alert = new AlertMessage([new("alertname", name)], [], default, default, Resolved: false);
+
+        Assert.Equal(resolves, Play(".phc", gate => gate.MayResolve(alert)));
     }
+
+    [Fact]
+    public void ResolvedIsRepeatedOnlyWhileAllSidecarsVote() =>
+        Assert.Equal("+--", Play(".pc", gate => gate.RepeatsResolved));
 
     [Theory]
     [InlineData(5, 30)]
@@ -91,11 +108,13 @@ public sealed class SidecarGateTests
                     Members =
                     [
                         .. healthy.Members.Select(member =>
-                            member with
-                            {
-                                Unresponsiveness =
-                                    letter == 'c' && member.Name != "c" ? Unresponsiveness.Unreachable : null,
-                            }
+                            (letter, member.Name) is ('c', not "c") or ('h', "a")
+                                ? member with
+                                {
+                                    Outcome = Outcome.Timeout,
+                                    Unresponsiveness = Unresponsiveness.Unreachable,
+                                }
+                                : member
                         ),
                     ],
                 },

@@ -36,11 +36,11 @@ public sealed class FailingSidecarTests
         Traits = ["Run", "release"]
     )]
     [InlineData(14, "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start", "DiskBroken.")]
-    // A sidecar that is cut off reopens the page that it holds: the others must resolve it, in case it is dead.
+    // A sidecar that cannot count requests must not reopen their page.
     [InlineData(
         9,
         "40 failures 100; 120 sidecar 3 alone; 130 failures 0; 330 sidecar 3 heal",
-        "AllClientsFail. QuorumDown. AllClientsFail.",
+        "AllClientsFail. QuorumDown.",
         Traits = ["Run", "release"]
     )]
     // An election must not revive a page that the others have overruled.
@@ -132,6 +132,18 @@ public sealed class FailingSidecarTests
         );
 
         Assert.True(site.Alerts.TrueForAll(alert => alert.From < 130), $"{site}");
+    }
+
+    [Fact, Trait("Run", "release")]
+    public void ASidecarThatIsCutOffDoesNotReopenThePageOfAProxyThatItCannotReach()
+    {
+        using var site = new SidecarSite().Play(
+            560,
+            "40 service PROXY off z1; 280 sidecar 3 alone; 340 service PROXY on z1; 500 sidecar 3 heal"
+        );
+
+        var page = Assert.Single(site.Alerts, alert => alert.Labels.Contains("proxies", StringComparison.Ordinal));
+        Assert.InRange(page.To ?? 0, 500, 540);
     }
 
     [Fact]

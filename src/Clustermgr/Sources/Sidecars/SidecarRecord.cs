@@ -14,6 +14,7 @@ public enum SidecarState
 }
 
 /// <summary>What a sidecar knows of the sidecar of another member.</summary>
+/// <param name="LastReport">Kept while that sidecar does not answer, because it may still send those alerts.</param>
 public sealed record SidecarRecord(string Member, ulong Node, SidecarState State, SidecarReport? LastReport = null)
 {
     /// <summary>A vote outlasts this many unanswered requests, so that one lost packet lets no page through.</summary>
