@@ -316,7 +316,7 @@ internal static class UiMessages
 
     public static Message WritesFailedFor(string time) => Of($"Writes failed for {time}.");
 
-    public static Message WritesFailSince(object time) => Of($"Writes have failed since {time}.");
+    public static Message WritesFailSince(object time) => Of($"writes have failed since {time}");
 
     public static Message NoRequests => Of($"no requests");
 
