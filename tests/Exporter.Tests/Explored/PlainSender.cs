@@ -2,19 +2,25 @@ namespace ClustermgrExporter.Tests.Explored;
 
 /// <summary>The yardstick for a sidecar. It analyzes that sidecar's responses as a central exporter would, and reports
 /// every page, without any vote, filter or safeguard.</summary>
-/// <param name="stored">The pages that the sidecar has stored under --storage.path. Both start from these.</param>
-internal sealed class PlainSender(PageList? stored)
+/// <param name="restored">What the sidecar has restored from --storage.path. Both start from it.</param>
+internal sealed class PlainSender(ClusterMemory restored)
 {
-    private readonly ClusterMemory _restored = new() { Paging = new(stored?.Open ?? [], stored?.Timers ?? []) };
     private ClusterTracker? _tracker;
     private ClusterAnalysis? _analysis;
+    private ClusterSnapshot? _observed;
 
-    public PageList Pages => _analysis?.Paging ?? _restored.Paging;
+    public PageList Pages => _analysis?.Paging ?? restored.Paging;
 
+    /// <summary>Must be called every second, to have the same rounds as the sidecar.</summary>
     public void Observe(ClusterSnapshot snapshot)
     {
+        if (ReferenceEquals(snapshot, _observed))
+        {
+            return;
+        }
+        _observed = snapshot;
         snapshot = snapshot with { Settings = snapshot.Settings with { Beside = null }, Sidecars = [] };
-        _tracker ??= new(_restored);
-        _analysis = _analysis is null ? new(snapshot, _restored) : _tracker.Advance(_analysis, snapshot);
+        _tracker ??= new(restored);
+        _analysis = _analysis is null ? new(snapshot, restored) : _tracker.Advance(_analysis, snapshot);
     }
 }

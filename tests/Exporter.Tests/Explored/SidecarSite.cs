@@ -18,7 +18,6 @@ internal sealed class SidecarSite : IDisposable
     private readonly Dictionary<int, (ExploredExporter Sidecar, PlainSender Plain)> _running = [];
     private readonly Dictionary<int, string> _networkFaults = [];
     private readonly Dictionary<int, SidecarReport?> _oldReports = [];
-    private readonly Dictionary<int, PageList> _storedPages = [];
     private readonly Dictionary<int, TimeSpan> _clockErrors = [];
     private readonly Dictionary<int, int> _requests = [];
     private readonly HashSet<string> _traits = [];
@@ -210,7 +209,6 @@ internal sealed class SidecarSite : IDisposable
     {
         if (_running.Remove(node, out var host))
         {
-            _storedPages[node] = host.Sidecar.Analysis.Paging;
             host.Sidecar.Dispose();
         }
     }
@@ -231,7 +229,7 @@ internal sealed class SidecarSite : IDisposable
             _alertmanager,
             network: (Connect, () => _alertmanager.Connect(() => FindFailure(node, CountRequest())))
         );
-        _running.Add(node, (sidecar, new(_storedPages.GetValueOrDefault(node))));
+        _running.Add(node, (sidecar, new(sidecar.Analysis.Memory)));
 
         int CountRequest() => _requests[node] = _requests.GetValueOrDefault(node) + 1;
 
@@ -278,10 +276,7 @@ internal sealed class SidecarSite : IDisposable
             return;
         }
         var plain = _running.TryGetValue(node, out var host) ? host.Plain : null;
-        if (_now % 2 == 1)
-        {
-            plain?.Observe(host.Sidecar.Analysis.Snapshot);
-        }
+        plain?.Observe(host.Sidecar.Analysis.Snapshot);
         if (_now % 10 == 9 && (plain is null || FindFailure(node, _now / 10) is null))
         {
             PlainPages.TryAdd(node, []);
