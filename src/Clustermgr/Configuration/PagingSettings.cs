@@ -17,6 +17,9 @@ public sealed record PagingSettings
     /// <summary>The failed writes or reads of clients that page.</summary>
     public double FailingPercent { get; init; } = 5;
 
+    /// <summary>Whether the exporter always sends its pages to Alertmanager itself.</summary>
+    public bool SendsAlways { get; init; }
+
     public double FailingShare => FailingPercent / 100;
 
     public TimeSpan GetDelay(PageTrigger trigger) => Delays.GetValueOrDefault(trigger, trigger.Delay);
@@ -24,6 +27,7 @@ public sealed record PagingSettings
     public bool Equals(PagingSettings? other) =>
         other is not null
         && (HoldDown, ExpiredPercent, FailingPercent) == (other.HoldDown, other.ExpiredPercent, other.FailingPercent)
+        && SendsAlways == other.SendsAlways
         && PageTrigger.All.All(trigger => GetDelay(trigger) == other.GetDelay(trigger));
 
     public override int GetHashCode() => HashCode.Combine(HoldDown, ExpiredPercent, FailingPercent);

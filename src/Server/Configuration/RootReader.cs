@@ -48,6 +48,7 @@ internal static class RootReader
             PageSeverities = top.Has("page_severities") ? top.Texts("page_severities") : config.PageSeverities,
         };
         var alerting = new AlertingReader(context).Read(top);
+        config = config with { Paging = config.Paging with { SendsAlways = alerting is { SendAlways: true } } };
         var patterns = ClusterFiles.ReadPatterns(top, context);
         var usedNames = new NameRegistry();
         var hasClusters = top.Has("clusters");

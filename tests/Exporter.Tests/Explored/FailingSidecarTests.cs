@@ -21,6 +21,7 @@ public sealed class FailingSidecarTests
     [InlineData(4, "40 hang 1; 100 sidecar 3 alone", "MemberFault QuorumDown")]
     [InlineData(4, "40 apart 3 1", "MemberFault", Traits = ["Run", "release"])]
     [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
+    [InlineData(3, "20 sidecar 2 poweroff; 60 sidecar 1 dark; 105 sidecar 1 heal", "QuorumDown")]
     // The others must not keep resolving the page of a sidecar that they cannot ask.
     [InlineData(
         9,
@@ -175,7 +176,7 @@ public sealed class FailingSidecarTests
         using var site = new SidecarSite().Play(240, "40 sidecar 3 cut");
 
         Assert.Equal("prod: The quorum is lost, or the host of 10.0.0.3:9998 is cut off", site.Alerts[0].Summary);
-        Assert.InRange(site.Alerts[0].From, 100, 120); // it waits for the election of the others
+        Assert.InRange(site.Alerts[0].From, 60, 80); // it waits for the election of the others
         Assert.Contains(
             site[3].Analysis.Paging.Open,
             page => page is { Key.Kind: PageKind.MemberFault, HasVote: true }

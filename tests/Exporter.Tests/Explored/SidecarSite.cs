@@ -293,6 +293,7 @@ internal sealed class SidecarSite : IDisposable
         new()
         {
             RuleSettings = new(RuleProfile.Compact, []),
+            Paging = new() { SendsAlways = true },
             Clusters =
             [
                 new()

@@ -88,8 +88,8 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             && !snapshot.Disks.HasLeftService(io.Id)
         );
 
-    /// <summary>A sidecar that is partitioned with its member sees a lost quorum. The others can overrule it only
-    /// after their election.</summary>
+    /// <summary>A sidecar that is partitioned with its member sees a lost quorum. In Prometheus, the others can
+    /// overrule it after their election. If it sends the page itself, no vote could reach it.</summary>
     internal PageCandidate DoubtLostQuorum(PageCandidate fault)
     {
         if (
@@ -99,7 +99,8 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         {
             return fault;
         }
-        fault = fault.Waiting(snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader));
+        var paging = snapshot.Settings.Paging;
+        fault = paging.SendsAlways ? fault : fault.Waiting(paging.GetDelay(PageTrigger.NoLeader));
         var unreachable = snapshot.Members.Where(member => !member.Up).Select(member => member.Name);
         // Without its fault, the incident lends the page its cause, but not its words.
         return (
