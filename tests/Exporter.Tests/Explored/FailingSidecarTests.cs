@@ -176,7 +176,7 @@ public sealed class FailingSidecarTests
         using var site = new SidecarSite().Play(240, "40 sidecar 3 cut");
 
         Assert.Equal("prod: The quorum is lost, or the host of 10.0.0.3:9998 is cut off", site.Alerts[0].Summary);
-        Assert.InRange(site.Alerts[0].From, 60, 80); // it waits for the election of the others
+        Assert.InRange(site.Alerts[0].From, 60, 80); // it waits for no vote
         Assert.Contains(
             site[3].Analysis.Paging.Open,
             page => page is { Key.Kind: PageKind.MemberFault, HasVote: true }
