@@ -61,8 +61,9 @@ internal sealed class SidecarGate
     /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
     public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
 
-    /// <summary>The last sidecar that sends an alert resolves it. A silent one may be cut off and still send, so its
-    /// alerts are left to expire. QuorumDown is not: the next loss of the quorum must notify.</summary>
+    /// <summary>The last sidecar that sends an alert resolves it. An unreachable one may still be sending, so its
+    /// alerts are left to expire. Only QuorumDown is resolved anyway, so that the next loss of the quorum notifies.
+    /// </summary>
     public bool MayResolve(AlertMessage alert) =>
         !_snapshot!.IsCutOff
         && !_snapshot.Sidecars.Any(peer =>

@@ -24,8 +24,6 @@ internal sealed class PeerDiscovery(
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan VoteInterval = SidecarRecord.QueryInterval;
-
     private readonly CancellationTokenSource _stop = new();
     private readonly CollectorFactory _collectors = new(time);
     private readonly SidecarClient _sidecars = new(time);
@@ -57,7 +55,12 @@ internal sealed class PeerDiscovery(
             var scheduler = new PollScheduler(time, log);
             _running = Task.WhenAll(
                 scheduler.RunAsync(FirstInterval, FirstInterval, PollAsync, _stop.Token),
-                scheduler.RunAsync(VoteInterval, VoteInterval / 2, ReadVotesAsync, _stop.Token)
+                scheduler.RunAsync(
+                    SidecarRecord.QueryInterval,
+                    SidecarRecord.QueryInterval / 2,
+                    ReadVotesAsync,
+                    _stop.Token
+                )
             );
         }
         var others = GetKnown(own);

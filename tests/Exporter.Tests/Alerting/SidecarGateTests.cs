@@ -85,6 +85,21 @@ public sealed class SidecarGateTests
         Assert.Equal(seconds, 5 * (states.Count(state => state == SidecarState.Voting) - 1));
     }
 
+    [Theory]
+    [InlineData("always", true)]
+    [InlineData("unscraped", false)]
+    public void TheAnalysisKnowsWhetherTheSidecarAlwaysSends(string when, bool sendsAlways)
+    {
+        var yaml = $$"""
+            clusters: [{ name: prod, beside: http://127.0.0.1:9998 }]
+            alerting: { alertmanagers: [{ url: http://127.0.0.1:9093 }], when: {{when}} }
+            """;
+
+        var loaded = ConfigLoader.Parse(yaml, "exporter.yaml", "/", new Dictionary<string, string>());
+
+        Assert.Equal(sendsAlways, loaded.Config!.Paging.SendsAlways);
+    }
+
     private static Page CreatePage(PageState state) =>
         new(new(PageKind.DiskHung), Start, default, "", "", []) { State = state, IsProven = true };
 
