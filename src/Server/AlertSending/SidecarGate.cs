@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Sidecars;
 
@@ -40,7 +41,7 @@ internal sealed class SidecarGate
     public void Advance(ClusterSnapshot snapshot, IEnumerable<Page> pages, double now, double answeredAt)
     {
         _hadPage = answeredAt >= now ? pages.Any(IsReady) : _hadPage;
-        var isDark = now - answeredAt >= BlackoutSeconds && snapshot.Sidecars.All(peer => peer.Report is null);
+        var isDark = now - answeredAt >= BlackoutSeconds && !snapshot.Sidecars.Any(Answers);
         var next = _phase switch
         {
             Phase.Steady when isDark => Phase.Blackout,
@@ -55,8 +56,15 @@ internal sealed class SidecarGate
         (_snapshot, _phase, _now) = (snapshot, next, now);
     }
 
-    public bool MayOpen(Page page) =>
-        IsReady(page) && HasWaited(page.State == PageState.Firing ? LookAgainSeconds : MaxWaitSeconds);
+    /// <summary>The longer wait can outlast a page. A real loss of the quorum looks like a blackout, so the votes
+    /// decide on that page wherever there are any.</summary>
+    public bool MayOpen(Page page)
+    {
+        var isLeftToVotes =
+            page.Key.Kind == PageKind.QuorumDown && _snapshot!.Sidecars.Any(peer => peer.Report is not null);
+        return IsReady(page)
+            && HasWaited(page.State == PageState.Firing || isLeftToVotes ? LookAgainSeconds : MaxWaitSeconds);
+    }
 
     /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
     public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
@@ -69,8 +77,7 @@ internal sealed class SidecarGate
         && !_snapshot.Sidecars.Any(peer =>
             peer.LastReport?.Sending.Contains(alert.Key) is true
             && (
-                peer.State is SidecarState.Voting or SidecarState.WithoutVote
-                || (!IsMemberUp(peer) && !alert.Labels.Contains(new("alertname", "ClustermgrQuorumDown")))
+                Answers(peer) || (!IsMemberUp(peer) && !alert.Labels.Contains(new("alertname", "ClustermgrQuorumDown")))
             )
         );
 
@@ -81,6 +88,8 @@ internal sealed class SidecarGate
         && _snapshot!.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
 
     private static bool IsReady(Page page) => page is { IsProven: true, IsOverruled: false };
+
+    private static bool Answers(SidecarRecord peer) => peer.State is SidecarState.Voting or SidecarState.WithoutVote;
 
     private bool IsMemberUp(SidecarRecord peer) =>
         _snapshot!.Members.Any(member => member.Name == peer.Member && member.Up);

@@ -17,13 +17,14 @@ public sealed class SidecarGateTests
         PolledAt: "now"
     );
 
-    /// <param name="network">"." all is well; "a" Alertmanager fails; "x" Alertmanager and the peers fail; "p" the
-    /// peers fail; "c" the sidecar is cut off, and reaches Alertmanager.</param>
+    /// <param name="network">"." all is well; "a" Alertmanager fails; "l" the same, and the peers need a login; "p" the
+    /// peers fail; "x" Alertmanager and the peers fail; "c" the sidecar is cut off, and reaches Alertmanager.</param>
     /// <param name="opens">"+" where the page may open.</param>
     [Theory]
     [InlineData(PageState.Firing, "....", "++++")]
     [InlineData(PageState.Held, "....", "++++")]
     [InlineData(PageState.Held, ".aaaaaaaa...", "++++++++++++")]
+    [InlineData(PageState.Held, ".llllllll...", "++++++++++++")]
     [InlineData(PageState.Firing, "ppxppxpxxpxx", "++++++++++++")]
     [InlineData(PageState.Firing, ".xxxxx.....", "++++-----++")]
     [InlineData(PageState.Recovering, ".xxxxx..........", "++++----------++")]
@@ -32,6 +33,13 @@ public sealed class SidecarGateTests
     [InlineData(PageState.Firing, "pxxxxpxxxxxxxxxxpxxxxx", "++++-----+++++++++++--")]
     public void APageWaitsOnlyAfterABlackoutAndOnlyOnce(PageState state, string network, string opens) =>
         Assert.Equal(opens, Play(network, gate => gate.MayOpen(CreatePage(state))));
+
+    [Theory]
+    [InlineData("cc.........", "++---++++++")]
+    [InlineData(".xxxxx.......", "++++-----++++")]
+    [InlineData("ccppppppppp", "++--------+")]
+    public void AQuorumThatHasReturnedIsLeftToTheVotes(string network, string opens) =>
+        Assert.Equal(opens, Play(network, gate => gate.MayOpen(CreatePage(PageState.Recovering, PageKind.QuorumDown))));
 
     [Fact]
     public void ASecondBlackoutBeginsANewWaitIfNoPageWasWaiting() =>
@@ -100,8 +108,8 @@ public sealed class SidecarGateTests
         Assert.Equal(sendsAlways, loaded.Config!.Paging.SendsAlways);
     }
 
-    private static Page CreatePage(PageState state) =>
-        new(new(PageKind.DiskHung), Start, default, "", "", []) { State = state, IsProven = true };
+    private static Page CreatePage(PageState state, PageKind kind = PageKind.DiskHung) =>
+        new(new(kind), Start, default, "", "", []) { State = state, IsProven = true };
 
     private static string Play(string network, Func<SidecarGate, bool> decide, bool hasPage = true)
     {
@@ -109,17 +117,17 @@ public sealed class SidecarGateTests
         foreach (var (step, letter) in network.Index())
         {
             var healthy = Healthy();
-            var peer = new SidecarRecord(
-                "a",
-                1,
-                letter is '.' or 'a' ? SidecarState.Voting : SidecarState.Gone,
-                Report
-            );
+            var state = letter switch
+            {
+                '.' or 'a' => SidecarState.Voting,
+                'l' => SidecarState.WithoutVote,
+                _ => SidecarState.Gone,
+            };
             gate.Advance(
                 healthy with
                 {
                     Settings = healthy.Settings with { Beside = "c" },
-                    Sidecars = [peer],
+                    Sidecars = [new("a", 1, state, Report)],
                     Members =
                     [
                         .. healthy.Members.Select(member =>
@@ -138,7 +146,7 @@ public sealed class SidecarGateTests
                 answeredAt
             );
             result += decide(gate) ? '+' : '-';
-            answeredAt = letter is 'a' or 'x' ? answeredAt : (step + 1) * 10;
+            answeredAt = letter is 'a' or 'l' or 'x' ? answeredAt : (step + 1) * 10;
         }
         return result;
     }

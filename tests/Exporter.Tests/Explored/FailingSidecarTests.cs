@@ -114,6 +114,13 @@ public sealed class FailingSidecarTests
         "DiskBroken QuorumDown",
         Traits = ["Run", "release"]
     )]
+    // The quorum returns while the sidecar looks again.
+    [InlineData(
+        4,
+        "20 alertmanager down; 40 sidecar 1 dark; 40 sidecar 2 dark; 130 alertmanager up; 145 sidecar 1 heal; "
+            + "145 sidecar 2 heal",
+        "QuorumDown."
+    )]
     public void NoSafeguardLosesAPage(int minutes, string steps, string pages) =>
         OnlyTheRightPagesReachAlertmanager(minutes, steps, pages);
 
