@@ -38,10 +38,20 @@ internal sealed class SidecarGate
 
     /// <param name="now">The monotonic time in seconds.</param>
     /// <param name="answeredAt">The last evaluation that followed a successful request to Alertmanager.</param>
-    public void Advance(ClusterSnapshot snapshot, IEnumerable<Page> pages, double now, double answeredAt)
+    /// <param name="isUnreachable">Whether the last request to every Alertmanager got no response at all.</param>
+    public void Advance(
+        ClusterSnapshot snapshot,
+        IEnumerable<Page> pages,
+        double now,
+        double answeredAt,
+        bool isUnreachable
+    )
     {
         _hadPage = answeredAt >= now ? pages.Any(IsReady) : _hadPage;
-        var isDark = now - answeredAt >= BlackoutSeconds && !snapshot.Sidecars.Any(Answers);
+        // A sidecar that is cut off has its QuorumDown ready before the time for a blackout has passed.
+        var isDark =
+            (now - answeredAt >= BlackoutSeconds || (isUnreachable && snapshot.IsCutOff))
+            && !snapshot.Sidecars.Any(Answers);
         var next = _phase switch
         {
             Phase.Steady when isDark => Phase.Blackout,

@@ -41,6 +41,9 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             ? $"{_senders[0].Name}: {LabelNames.ToLabel(_senders[0].Result!.Outcome)}"
             : null;
 
+    private bool IsUnreachable =>
+        _senders.All(sender => sender.Result?.Outcome is Outcome.Timeout or Outcome.Refused or Outcome.Dns);
+
     private IEnumerable<AlertmanagerSender> AllSenders => _senders.Concat(_draining.Select(removed => removed.Sender));
 
     /// <exception cref="InvalidDataException">A certificate cannot be read.</exception>
@@ -89,7 +92,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         _answeredAt = Failure is null ? now : _answeredAt;
         var own = services.Registry.Sidecar?.Publication.Analysis;
         _gate = own is null ? null : _gate ?? new();
-        _gate?.Advance(own!.Snapshot, own.Paging.Open, now, _answeredAt);
+        _gate?.Advance(own!.Snapshot, own.Paging.Open, now, _answeredAt, IsUnreachable);
         DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {

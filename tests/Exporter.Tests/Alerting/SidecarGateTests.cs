@@ -18,7 +18,8 @@ public sealed class SidecarGateTests
     );
 
     /// <param name="network">"." all is well; "a" Alertmanager fails; "l" the same, and the peers need a login; "p" the
-    /// peers fail; "x" Alertmanager and the peers fail; "c" the sidecar is cut off, and reaches Alertmanager.</param>
+    /// peers fail; "x" Alertmanager and the peers fail; "c" the sidecar is cut off, and reaches Alertmanager;
+    /// "e" the same, but Alertmanager answers with an error; "d" the sidecar reaches nothing.</param>
     /// <param name="opens">"+" where the page may open.</param>
     [Theory]
     [InlineData(PageState.Firing, "....", "++++")]
@@ -29,6 +30,8 @@ public sealed class SidecarGateTests
     [InlineData(PageState.Firing, ".xxxxx.....", "++++-----++")]
     [InlineData(PageState.Recovering, ".xxxxx..........", "++++----------++")]
     [InlineData(PageState.Firing, "cccc.....", "++++---++")]
+    [InlineData(PageState.Firing, ".ddd......", "++-----+++")]
+    [InlineData(PageState.Firing, ".ccececcec", "++++++++++")]
     // However often the link fails, the wait does not begin again before a request has carried the page.
     [InlineData(PageState.Firing, "pxxxxpxxxxxxxxxxpxxxxx", "++++-----+++++++++++--")]
     public void APageWaitsOnlyAfterABlackoutAndOnlyOnce(PageState state, string network, string opens) =>
@@ -131,7 +134,7 @@ public sealed class SidecarGateTests
                     Members =
                     [
                         .. healthy.Members.Select(member =>
-                            (letter, member.Name) is ('c', not "c") or ('h', "a")
+                            (letter, member.Name) is ('c' or 'd' or 'e', not "c") or ('h', "a")
                                 ? member with
                                 {
                                     Outcome = Outcome.Timeout,
@@ -143,10 +146,11 @@ public sealed class SidecarGateTests
                 },
                 hasPage ? [CreatePage(PageState.Firing)] : [],
                 step * 10,
-                answeredAt
+                answeredAt,
+                isUnreachable: step > 0 && network[step - 1] is 'd' or 'x'
             );
             result += decide(gate) ? '+' : '-';
-            answeredAt = letter is 'a' or 'l' or 'x' ? answeredAt : (step + 1) * 10;
+            answeredAt = letter is 'a' or 'd' or 'e' or 'l' or 'x' ? answeredAt : (step + 1) * 10;
         }
         return result;
     }

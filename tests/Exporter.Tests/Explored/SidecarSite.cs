@@ -227,11 +227,14 @@ internal sealed class SidecarSite : IDisposable
             clock,
             folder,
             _alertmanager,
-            network: (Connect, () => _alertmanager.Connect(() => FindFailure(node, CountRequest())))
+            network: (Connect, () => _alertmanager.Connect(Answer))
         );
         _running.Add(node, (sidecar, new(sidecar.Analysis.Memory)));
 
-        int CountRequest() => _requests[node] = _requests.GetValueOrDefault(node) + 1;
+        HttpStatusCode? Answer() =>
+            ReachesAlertmanager(node)
+                ? FindFailure(_requests[node] = _requests.GetValueOrDefault(node) + 1)
+                : throw new HttpRequestException("no route", new SocketException((int)SocketError.HostUnreachable));
 
         HttpMessageHandler Connect() =>
             new SidecarHandler(_cluster, _clock, (ulong)node)
@@ -255,12 +258,13 @@ internal sealed class SidecarSite : IDisposable
             ? ExporterDocument.CreateReport(host.Sidecar.Registry, host.Sidecar.Alerting)
             : _oldReports.GetValueOrDefault(node);
 
-    /// <summary>Returns the error that a host's request to Alertmanager gets; null if the request arrives.</summary>
-    private HttpStatusCode? FindFailure(int node, int request) =>
+    private bool ReachesAlertmanager(int node) =>
+        _networkFaults.GetValueOrDefault(node) is not ("dark" or "no-alertmanager" or "only-members");
+
+    /// <summary>Returns the error with which Alertmanager answers a request; null if it takes the request.</summary>
+    private HttpStatusCode? FindFailure(int request) =>
         _alertmanagerFault switch
         {
-            _ when _networkFaults.GetValueOrDefault(node) is "dark" or "no-alertmanager" or "only-members" =>
-                HttpStatusCode.GatewayTimeout,
             "down" => HttpStatusCode.ServiceUnavailable,
             "lossy" when request % 3 == 0 => HttpStatusCode.BadGateway,
             "flapping" when _now % 60 < 40 => HttpStatusCode.ServiceUnavailable,
@@ -277,7 +281,7 @@ internal sealed class SidecarSite : IDisposable
         }
         var plain = _running.TryGetValue(node, out var host) ? host.Plain : null;
         plain?.Observe(host.Sidecar.Analysis.Snapshot);
-        if (_now % 10 == 9 && (plain is null || FindFailure(node, _now / 10) is null))
+        if (_now % 10 == 9 && (plain is null || (ReachesAlertmanager(node) && FindFailure(_now / 10) is null)))
         {
             PlainPages.TryAdd(node, []);
             var open = (plain?.Pages.Open ?? []).DistinctBy(page => (page.Key.Kind, page.Key.Subject));
