@@ -12,11 +12,12 @@ public static class DiskUpdates
         return before with { Disks = disks, HostChunks = before.HostChunks?.Without(disks), DisksAttempted = true };
     }
 
+    /// <summary>A listing takes time, so it can include a disk that has failed meanwhile.</summary>
     public static ClusterSnapshot Apply(this ClusterSnapshot before, HostChunks hosts) =>
         before with
         {
             At = hosts.At,
-            HostChunks = hosts,
+            HostChunks = hosts.Without(before.Disks),
             LastHostChunks = hosts,
             DiskIo = ForgetPredecessors(before, hosts),
             Disks = (
