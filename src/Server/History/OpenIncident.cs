@@ -202,7 +202,10 @@ internal sealed class OpenIncident(IncidentRecord record)
             return ranges;
         }
         ExtendTo(range);
-        return Append(ranges.RemoveAll(known => known.From > range.From - TimeSpan.FromSeconds(1)), range, MaxItems);
+        var earlier = ranges.RemoveAll(known => known.From > range.From - TimeSpan.FromSeconds(1));
+        return earlier is [.., var last] && last.To > range.From
+            ? earlier.SetItem(earlier.Length - 1, last with { To = range.To })
+            : Append(earlier, range, MaxItems);
     }
 
     private void ExtendTo(TimeRange range)

@@ -50,6 +50,23 @@ public sealed class TrueNumbersTests
         Assert.Empty(wanted is null ? TrueSeries.All.Select(series => series.Name).Except(compared) : []);
     }
 
+    [Theory]
+    // An incident closes while the failures of the next one go on.
+    [InlineData(
+        "427 io 25 hung; 608 io 25 none; 579 process ACCESS stranded z1; 720 process ACCESS none z1; "
+            + "757 service PROXY off z1; 860 service PROXY on z1",
+        1000,
+        Traits = ["Run", "release"]
+    )]
+    // A disk breaks while all disks are being listed.
+    [InlineData("285 kill 2 3; 334 start 2 3; 357 disk 20 broken; 445 disk 20 repairing", 500)]
+    public void EachNumberIsTrueWhenFaultsFollowClosely(string steps, int end)
+    {
+        using var run = new MeasuredRun(steps, new() { Seed = 1798839339 }).PlayUntil(end);
+
+        Assert.Empty(new NumberJudge(run).FindMistakes());
+    }
+
     /// <summary>Draws four faults, which may overlap. Consecutive seeds begin with different ones.</summary>
     private static (string Steps, int End) Draw(int seed)
     {
