@@ -15,11 +15,12 @@ elif [ $# -ne 0 ] || [ -z "${EXPLORE:-}" ]; then
   exit 2
 fi
 
-# Run a copy of the test binaries, so that a build in the meantime does not disturb the run.
+# Run a copy of the test binaries, so that a build in the meantime does not disturb the run. Each class plays
+# for the whole time, so all must start at once.
 play_copy() {
   local copy=tests/Exporter.Tests/bin/explored
   rm -rf "$copy" && cp -r tests/Exporter.Tests/bin/Release/net10.0 "$copy" &&
-    DOTNET_GCgen0size=0x4000000 nice dotnet "$copy/Exporter.Tests.dll" -noColor -maxThreads 3 \
+    DOTNET_GCgen0size=0x4000000 nice dotnet "$copy/Exporter.Tests.dll" -noColor -maxThreads unlimited \
       -trait Seeds=EXPLORE
 }
 
