@@ -154,7 +154,7 @@ public sealed class DoctorTests
         await using var cluster = LocalCluster.Start();
         await using var exporter = await ExporterProcess.StartAsync(["--clustermgr.url=http://127.0.0.1:1"], Ct);
 
-        await AssertFailsAsync("exporter", [.. cluster.Flags, $"--exporter={exporter.Root}"]);
+        await AssertFailsAsync("exporter sidecars", [.. cluster.Flags, $"--exporter={exporter.Root}"]);
     }
 
     [Fact]
