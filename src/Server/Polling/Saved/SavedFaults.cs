@@ -34,6 +34,9 @@ internal sealed record SavedFaults(
     /// <summary>The file is written whenever its content changes, so its time changes only this often.</summary>
     private static readonly TimeSpan SavedAtStep = TimeSpan.FromMinutes(10);
 
+    /// <summary>A page this young may not have been delivered, and its evidence is still current.</summary>
+    private static readonly TimeSpan FreshPage = TimeSpan.FromSeconds(90);
+
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(3650);
 
     /// <summary>Gives the age of a file without <see cref="SavedAt"/>. Such a file was written only when a fault
@@ -123,7 +126,7 @@ internal sealed record SavedFaults(
             },
             new()
             {
-                Paging = SavedAt < oldest ? PageList.None : new(Pages, [.. Timers.Select(RestartIfOpen)]),
+                Paging = SavedAt < oldest ? PageList.None : new(Pages, [.. Timers.Select(RestartIfOld)]),
                 Requests = new([
                     .. from saved in Requests ?? [] where saved.At <= start.Snapshot.At select saved.ToSample(),
                 ]),
@@ -139,8 +142,13 @@ internal sealed record SavedFaults(
         );
 
         // A restored page gets its vote back when this process has seen its fault last.
-        PageTimer RestartIfOpen(PageTimer timer) =>
-            Pages.Any(page => page.Key == timer.Key) ? timer with { Age = default } : timer;
+        PageTimer RestartIfOld(PageTimer timer) =>
+            Pages.Any(page => page.Key == timer.Key && start.Snapshot.At - page.Since > FreshPage)
+                ? timer with
+                {
+                    Age = default,
+                }
+                : timer;
     }
 }
 
