@@ -34,7 +34,8 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
         return (isCounting ? age + _elapsed : age) ?? default;
     }
 
-    /// <param name="canSee">Whether a fault of this kind would be seen. Otherwise its timer rests.</param>
+    /// <param name="canSee">Whether a fault of this kind would be seen. Otherwise its timer rests, as does that of a
+    /// held page.</param>
     public IEnumerable<PageTimer> Advance(List<PageCandidate> seen, List<Page> open, Func<PageKind, bool> canSee)
     {
         var faults = seen.ToLookup(candidate => (candidate.Key, candidate.Trigger));
@@ -44,8 +45,9 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
         }
         foreach (var timer in before.Timers.Where(timer => !faults.Contains((timer.Key, timer.Trigger))))
         {
-            var away = canSee(timer.Key.Kind) ? timer.Away + _elapsed : timer.Away;
-            if (away <= timer.Trigger.Tolerance && !open.Exists(page => page.Key == timer.Key && page.IsOverruled))
+            var page = open.Find(one => one.Key == timer.Key);
+            var away = canSee(timer.Key.Kind) && page?.State != PageState.Held ? timer.Away + _elapsed : timer.Away;
+            if (away <= timer.Trigger.Tolerance && page is not { IsOverruled: true })
             {
                 yield return timer with
                 {

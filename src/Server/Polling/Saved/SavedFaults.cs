@@ -143,7 +143,7 @@ internal sealed record SavedFaults(
 
         // A restored page gets its vote back when this process has seen its fault last.
         PageTimer RestartIfOld(PageTimer timer) =>
-            Pages.Any(page => page.Key == timer.Key && start.Snapshot.At - page.Since > FreshPage)
+            Pages.Any(page => page.Key == timer.Key && (start.Snapshot.At - page.Since).Duration() > FreshPage)
                 ? timer with
                 {
                     Age = default,
