@@ -9,30 +9,21 @@ internal sealed record AlertDelivery(Outcome Outcome, string Detail, bool IsRetr
     /// <summary>More clock skew than this shows in the times of texts and of the history.</summary>
     private static readonly TimeSpan MaxClockDifference = TimeSpan.FromSeconds(30);
 
-    /// <summary>A warning about clock skew between the exporter and Alertmanager; empty if none was detected.</summary>
-    public string ClockWarning { get; private init; } = "";
-
     /// <summary>Alertmanager's time, rounded down to seconds; null if the response has none.</summary>
-    public DateTimeOffset? Date { get; private init; }
+    public DateTimeOffset? Date { get; init; }
+
+    /// <summary>How far Alertmanager's clock is ahead of this one; null if the response does not tell.</summary>
+    public TimeSpan? Ahead { get; init; }
+
+    /// <summary>Empty unless the two clocks differ too much.</summary>
+    public string ClockWarning =>
+        Ahead?.Duration() is { } skew && skew > MaxClockDifference
+            ? $"the clock here is {DurationText.Format(TimeSpan.FromSeconds(Math.Round(skew.TotalSeconds)))} "
+                + $"{(Ahead > TimeSpan.Zero ? "behind" : "ahead of")} Alertmanager's, and "
+                + "the times in texts differ by as much; synchronize the clocks"
+            : "";
 
     public bool Accepted => Outcome == Outcome.Ok;
-
-    /// <summary>Adds a clock skew warning if the response's Date header differs too much from local time.</summary>
-    public AlertDelivery WithClock(DateTimeOffset? date, DateTimeOffset now)
-    {
-        if (date - now is not { } ahead || ahead.Duration() <= MaxClockDifference)
-        {
-            return this with { Date = date };
-        }
-        var difference = DurationText.Format(TimeSpan.FromSeconds(Math.Round(ahead.Duration().TotalSeconds)));
-        return this with
-        {
-            Date = date,
-            ClockWarning =
-                $"the clock here is {difference} {(ahead > TimeSpan.Zero ? "behind" : "ahead of")} Alertmanager's, and "
-                + "the times in texts differ by as much; synchronize the clocks",
-        };
-    }
 
     /// <summary>Describes a timeout or a failure of the connection.</summary>
     public static AlertDelivery FromException(Exception e, Uri url, TimeSpan timeout)

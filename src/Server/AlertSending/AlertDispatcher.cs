@@ -69,10 +69,8 @@ internal sealed class AlertDispatcher
         AlertingConfig config
     )
     {
-        if (
-            alert.State != AlertState.Firing
-            || GetLabels(cluster.Listing.GetSentLabels(alert), config) is not { } labels
-        )
+        var labels = alert.State == AlertState.Firing ? GetLabels(cluster.Listing.GetSentLabels(alert), config) : null;
+        if (labels is null)
         {
             return null;
         }

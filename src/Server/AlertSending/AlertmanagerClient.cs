@@ -128,13 +128,11 @@ internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageH
                 {
                     using var response = await send(stop);
                     var (date, now) = (response.Headers.Date, time.GetUtcNow());
-                    if (response.IsSuccessStatusCode)
-                    {
-                        return (await read(response, stop)).WithClock(date, now);
-                    }
-                    statusOnly = CreateHttpError((int)response.StatusCode, "");
-                    var error = Clean(await ReadTextAsync(response, stop));
-                    return CreateHttpError((int)response.StatusCode, error).WithClock(date, now);
+                    statusOnly = response.IsSuccessStatusCode ? null : CreateHttpError((int)response.StatusCode, "");
+                    var answer = response.IsSuccessStatusCode
+                        ? await read(response, stop)
+                        : CreateHttpError((int)response.StatusCode, Clean(await ReadTextAsync(response, stop)));
+                    return answer with { Date = date, Ahead = date - now };
                 },
                 config.Timeout,
                 time,

@@ -25,12 +25,11 @@ internal sealed class AlertmanagerSender(
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
     private readonly Dictionary<IPAddress, Recipient> _recipients = [];
-    private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
+    private FiringAlerts _firing = FiringAlerts.None;
 
     /// <summary>Alerts delivered before a restart or reload, held here until the host name has been resolved.</summary>
     private ImmutableArray<AlertMessage> _restored = [];
     private Task _resolving = Task.CompletedTask;
-    private Task _running = Task.CompletedTask;
 
     public AlertmanagerConfig Config => config;
 
@@ -66,16 +65,15 @@ internal sealed class AlertmanagerSender(
         {
             lock (_gate)
             {
-                return _restored.IsEmpty
-                    && _recipients.Values.All(recipient =>
-                        !recipient.IsListed || recipient.Delivered.AllResolutionsDelivered
-                    );
+                return _restored.IsEmpty && Listed.All(recipient => recipient.Delivered.AllResolutionsDelivered);
             }
         }
     }
 
     /// <summary>Completes when no DNS lookup or request is in flight.</summary>
-    public Task Idle => _running;
+    public Task Idle { get; private set; } = Task.CompletedTask;
+
+    private IEnumerable<Recipient> Listed => _recipients.Values.Where(recipient => recipient.IsListed);
 
     /// <summary>Restores the alerts that were delivered before a restart or reload, so they can still be
     /// resolved.</summary>
@@ -104,9 +102,9 @@ internal sealed class AlertmanagerSender(
 
     public async Task WaitUntilIdleAsync(CancellationToken ct)
     {
-        while (!_running.IsCompleted)
+        while (!Idle.IsCompleted)
         {
-            await _running.WaitAsync(ct);
+            await Idle.WaitAsync(ct);
         }
     }
 
@@ -130,12 +128,11 @@ internal sealed class AlertmanagerSender(
             : new(config, connect(), time);
     }
 
-    /// <summary>Runs a task in the background until it completes or the sender is disposed. Requires the
-    /// lock.</summary>
+    /// <summary>Runs a task in the background, until the sender is disposed at most. Requires the lock.</summary>
     private Task Run(Func<CancellationToken, Task> work)
     {
         var running = RunAsync();
-        _running = _running.IsCompleted ? running : Task.WhenAll(_running, running);
+        Idle = Idle.IsCompleted ? running : Task.WhenAll(Idle, running);
         return running;
 
         async Task RunAsync()
@@ -199,10 +196,10 @@ internal sealed class AlertmanagerSender(
 
     private IEnumerable<AlertMessage> GetNew() => _firing.Alerts.Values.Where(alert => alert.Sending == Sending.Always);
 
-    /// <summary>Counts the alerts that a newly found address would receive. The caller must hold the lock.</summary>
+    /// <summary>Counts the alerts that a newly found address would receive. Requires the lock.</summary>
     private int CountInitialBacklog() => _restored.Length + GetNew().Count();
 
-    /// <summary>Starts a request to each idle address that is due. The caller must hold the lock.</summary>
+    /// <summary>Starts a request to each idle address that is due. Requires the lock.</summary>
     private void SendToIdle()
     {
         var idle = _recipients.Where(entry => entry.Value is { IsListed: true, IsDue: true, IsSending: false });
@@ -218,7 +215,7 @@ internal sealed class AlertmanagerSender(
         try
         {
             using var client = CreateClient(address);
-            while (TakeDue(recipient, out var now) is { } due && await PostAsync(client, recipient, due, now, ct)) { }
+            while (await PostDueAsync(client, recipient, ct)) { }
         }
         finally
         {
@@ -226,27 +223,20 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    /// <summary>Returns the next batch for an address; null if no request is due.</summary>
-    private List<AlertMessage>? TakeDue(Recipient recipient, out double now)
+    /// <summary>Posts the next batch. Returns false if none is due, or if it must be repeated later.</summary>
+    private async Task<bool> PostDueAsync(AlertmanagerClient client, Recipient recipient, CancellationToken ct)
     {
+        List<AlertMessage> due;
+        double now;
         lock (_gate)
         {
-            List<AlertMessage> due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
-            var isDue = due.Count > 0 || recipient.IsDue;
+            due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
+            if (due.Count == 0 && !recipient.IsDue)
+            {
+                return false;
+            }
             (now, recipient.IsDue) = (_firing.Now, false);
-            return isDue ? due : null;
         }
-    }
-
-    /// <summary>Returns false if the request must be repeated after the next evaluation.</summary>
-    private async Task<bool> PostAsync(
-        AlertmanagerClient client,
-        Recipient recipient,
-        List<AlertMessage> due,
-        double now,
-        CancellationToken ct
-    )
-    {
         // The first request to an address is empty, and only reads its clock.
         var nowThere = recipient.Date + time.GetElapsedTime(recipient.DateReadAt);
         var sent = nowThere is null ? [] : due;
@@ -269,27 +259,18 @@ internal sealed class AlertmanagerSender(
         return !delivery.IsRetriable;
     }
 
-    /// <summary>Updates the queue length metric from the address with the smallest backlog. Requires the
-    /// lock.</summary>
+    /// <summary>Reports the smallest backlog of any address. Requires the lock.</summary>
     private void UpdateQueueLength() =>
         telemetry.SetQueueLength(
             Name,
-            _recipients
-                .Values.Where(recipient => recipient.IsListed)
-                .Select(recipient => recipient.Delivered.GetDue().Count())
-                .DefaultIfEmpty(CountInitialBacklog())
-                .Min()
+            Listed.Min(recipient => (int?)recipient.Delivered.GetDue().Count()) ?? CountInitialBacklog()
         );
 
-    /// <summary>Updates the metrics for a request, and logs when the outcome changes. The caller must hold the
-    /// lock.</summary>
+    /// <summary>Updates the metrics for a request, and logs when the outcome changes. Requires the lock.</summary>
     private void RecordResult(AlertDelivery delivery, int alerts)
     {
         UpdateQueueLength();
-        if (
-            !delivery.Accepted
-            && _recipients.Values.Any(recipient => recipient is { IsListed: true, IsAccepting: true })
-        )
+        if (!delivery.Accepted && Listed.Any(recipient => recipient.IsAccepting))
         {
             return;
         }

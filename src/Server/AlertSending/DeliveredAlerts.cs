@@ -14,7 +14,7 @@ internal sealed class DeliveredAlerts
 
     private readonly Dictionary<string, Delivery> _delivered = new(StringComparer.Ordinal);
 
-    private FiringAlerts _firing = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
+    private FiringAlerts _firing = FiringAlerts.None;
 
     public bool IsEmpty => _delivered.Count == 0;
 
@@ -45,10 +45,8 @@ internal sealed class DeliveredAlerts
                 : delivered.Message.Resolved ? delivered.EndedAt
                 : null;
             var isResolvedThere = delivered.Message.Resolved || firing.Now > delivered.Until;
-            if (
-                alert?.Sending == Sending.Never
-                || (isResolvedThere && firing.Now > delivered.EndedAt?.Now + ResolvedRetentionSeconds)
-            )
+            var isForgotten = isResolvedThere && firing.Now > delivered.EndedAt?.Now + ResolvedRetentionSeconds;
+            if (isForgotten || alert?.Sending == Sending.Never)
             {
                 _delivered.Remove(key);
             }
@@ -56,13 +54,9 @@ internal sealed class DeliveredAlerts
         // Send all alerts of a cluster together. Otherwise Alertmanager sends a second notification for a resolution
         // that arrived too late for the first.
         var due = GetDue().Select(alert => alert.Cluster).ToHashSet(StringComparer.Ordinal);
-        foreach (
-            var delivered in _delivered.Values.Where(delivered =>
-                due.Contains(delivered.Message.Cluster) && delivered.At < firing.Now
-            )
-        )
+        foreach (var delivered in _delivered.Values)
         {
-            delivered.IsResentEarly = true;
+            delivered.IsResentEarly |= due.Contains(delivered.Message.Cluster) && delivered.At < firing.Now;
         }
     }
 

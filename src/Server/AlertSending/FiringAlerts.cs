@@ -4,6 +4,8 @@ namespace ClustermgrExporter.AlertSending;
 /// <param name="Now">The instant in monotonic seconds.</param>
 internal sealed record FiringAlerts(IReadOnlyDictionary<string, AlertMessage> Alerts, double Now, DateTimeOffset Wall)
 {
+    public static readonly FiringAlerts None = new(ImmutableDictionary<string, AlertMessage>.Empty, 0, default);
+
     /// <summary>Null in a central exporter.</summary>
     public SidecarGate? Gate { get; init; }
 }

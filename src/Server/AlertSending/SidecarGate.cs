@@ -48,10 +48,10 @@ internal sealed class SidecarGate
     )
     {
         _hadPage = answeredAt >= now ? pages.Any(IsReady) : _hadPage;
-        // A sidecar that is cut off has its QuorumDown ready before the time for a blackout has passed.
+        // A sidecar that is cut off cannot wait for its peers to fail: one that needs a login is rarely queried.
         var isDark =
-            (now - answeredAt >= BlackoutSeconds || (isUnreachable && snapshot.IsCutOff))
-            && !snapshot.Sidecars.Any(Answers);
+            (isUnreachable && snapshot.IsCutOff)
+            || (now - answeredAt >= BlackoutSeconds && !snapshot.Sidecars.Any(Answers));
         var next = _phase switch
         {
             Phase.Steady when isDark => Phase.Blackout,

@@ -169,7 +169,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     {
         foreach (var removed in _draining.ToList())
         {
-            removed.Sender.Send(new(ImmutableDictionary<string, AlertMessage>.Empty, now, wall) { Gate = _gate });
+            removed.Sender.Send(FiringAlerts.None with { Now = now, Wall = wall, Gate = _gate });
             if (removed.Sender.AllResolutionsDelivered || now > removed.Until)
             {
                 _draining.Remove(removed);

@@ -65,14 +65,7 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         }
         _saved = changes;
         _savedAtSeconds = now;
-        Written = WriteAsync(text);
-    }
-
-    /// <summary>Writes on a thread-pool thread, so that a slow disk does not delay rule evaluation.</summary>
-    private async Task WriteAsync(byte[] text)
-    {
-        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        storage.TryWrite(Name, text);
+        Written = Task.Run(() => storage.TryWrite(Name, text));
     }
 
     /// <summary>Loads the saved state. Returns null if the file is missing, unusable or too old.</summary>

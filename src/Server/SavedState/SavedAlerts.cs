@@ -36,11 +36,8 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
 
     /// <summary>Returns how long the exporter was down at least. Never negative, even if the clock was set
     /// back.</summary>
-    public TimeSpan GetOutage(DateTimeOffset wall)
-    {
-        var outage = wall - SavedAt - SaveInterval;
-        return outage > TimeSpan.Zero ? outage : TimeSpan.Zero;
-    }
+    public TimeSpan GetOutage(DateTimeOffset wall) =>
+        wall - SavedAt > SaveInterval ? wall - SavedAt - SaveInterval : TimeSpan.Zero;
 
     /// <summary>Returns the alerts that may have been delivered to an Alertmanager. Versions before 1.1 did not save
     /// the final labels, so those are derived from the current configuration.</summary>

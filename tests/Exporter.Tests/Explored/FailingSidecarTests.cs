@@ -17,6 +17,7 @@ public sealed class FailingSidecarTests
     )]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
     [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "")]
+    [InlineData(4, "login; 41 sidecar 3 dark; 128 sidecar 3 heal", "")]
     [InlineData(4, "40 sidecar 3 alone", "QuorumDown", Traits = ["Run", "release"])]
     [InlineData(4, "40 hang 1; 100 sidecar 3 alone", "MemberFault QuorumDown")]
     [InlineData(4, "40 apart 3 1", "MemberFault", Traits = ["Run", "release"])]

@@ -55,15 +55,11 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         return text;
     }
 
-    internal IEnumerable<PageCandidate> Find()
-    {
-        // Whatever else the members show, a sidecar is never silent without this page.
-        var cutOff = new PageCandidate(new(PageKind.QuorumDown), PageTrigger.ClusterBlind, null, ConditionKind.NoLeader)
-        {
-            Scope = OutageScope.Cluster,
-        };
-        return FindBlindness().Concat(FindIsolatedMember()).Concat(snapshot.IsCutOff ? [cutOff] : []);
-    }
+    /// <summary>Whatever else the members show, a sidecar that is cut off is never without QuorumDown.</summary>
+    internal IEnumerable<PageCandidate> Find() =>
+        FindBlindness()
+            .Concat(FindIsolatedMember())
+            .Concat(snapshot.IsCutOff ? [AssumeLostQuorum(ConditionKind.NoLeader)] : []);
 
     /// <summary>A sidecar that is cut off votes only on the quorum, its own member, and what it measures.</summary>
     internal bool CanSee(PageCandidate fault) =>
@@ -94,7 +90,8 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     {
         if (
             fault.Key.Kind != PageKind.QuorumDown
-            || snapshot is not { ReachesMajority: false, Settings.Beside: { } own }
+            || snapshot.ReachesMajority
+            || snapshot.Settings.Beside is not { } own
         )
         {
             return fault;
@@ -103,18 +100,17 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         fault = paging.SendsAlways ? fault : fault.Waiting(paging.GetDelay(PageTrigger.NoLeader));
         var unreachable = snapshot.Members.Where(member => !member.Up).Select(member => member.Name);
         // Without its fault, the incident lends the page its cause, but not its words.
-        return (
-            fault with
-            {
-                Incident = fault.Incident is { } incident ? incident with { Fault = null } : null,
-            }
-        ).Saying(
+        var cause = fault.Incident is { } incident ? incident with { Fault = null } : null;
+        return (fault with { Incident = cause }).Saying(
             $"The quorum is lost, or the host of {own} is cut off.",
             $"Its sidecar cannot reach {string.Join(", ", unreachable)}.",
             $"If those members have a leader, restore the network of {own}.",
             "Otherwise bring their hosts back."
         );
     }
+
+    private static PageCandidate AssumeLostQuorum(ConditionKind needs) =>
+        new(new(PageKind.QuorumDown), PageTrigger.ClusterBlind, null, needs) { Scope = OutageScope.Cluster };
 
     private static bool IsOfKind(PageLabels page, PageKind kind) => page.Page == LabelNames.ToLabel(kind);
 
@@ -125,18 +121,13 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         {
             yield break;
         }
-        var blind = new PageCandidate(
-            new(PageKind.MonitoringBlind),
-            PageTrigger.ClusterBlind,
-            null,
-            ConditionKind.ClusterBlind
-        );
+        var lost = AssumeLostQuorum(ConditionKind.ClusterBlind);
         yield return own.Outcome == Outcome.Auth
-            ? blind.Saying(
+            ? (lost with { Key = new(PageKind.MonitoringBlind), Scope = null }).Saying(
                 $"{own.Name} refuses the secret of its sidecar.",
                 "Give that sidecar auth.secret of clustermgr."
             )
-            : (blind with { Key = new(PageKind.QuorumDown), Scope = OutageScope.Cluster }).Saying(
+            : lost.Saying(
                 $"The quorum is lost, or only {own.Name} is down.",
                 "Its sidecar knows no other member.",
                 "Start the members that are down."
