@@ -44,13 +44,9 @@ internal sealed class Heartbeat(NameResolver names, TimeProvider time, ILogger l
         }
         catch (Exception e) when (HttpApi.IsFailure(e))
         {
-            if (_stop.IsCancellationRequested)
-            {
-                return;
-            }
             failure = AlertDelivery.FromException(e, url, RequestTimeout).Detail;
         }
-        if (failure == _lastLogged)
+        if (failure == _lastLogged || _stop.IsCancellationRequested)
         {
             return;
         }

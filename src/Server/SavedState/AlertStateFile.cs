@@ -63,9 +63,15 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
             // The state is too large: drop the samples and keep the alerts, which matter more.
             text = Serialize(state with { Past = [], Memory = [] });
         }
-        _saved = changes;
-        _savedAtSeconds = now;
-        Written = Task.Run(() => storage.TryWrite(Name, text));
+        (_saved, _savedAtSeconds) = (changes, now);
+        Written = WriteAsync(text);
+    }
+
+    /// <summary>Writes on a thread-pool thread, so that a slow disk does not delay rule evaluation.</summary>
+    private async Task WriteAsync(byte[] text)
+    {
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        storage.TryWrite(Name, text);
     }
 
     /// <summary>Loads the saved state. Returns null if the file is missing, unusable or too old.</summary>

@@ -96,6 +96,18 @@ public sealed class PagerTests
         Assert.Equal(timeline, Play(new(PageKind.MemberFault, "b"), phases, isRestored));
 
     [Theory]
+    [InlineData(PageState.Held, true)]
+    [InlineData(PageState.Recovering, false)]
+    public void TheTimerOfAHeldPageRests(PageState state, bool isKept)
+    {
+        var page = new Page(PageKey.ForProxies("z0"), Start, default, "", "", []) { State = state };
+        var timer = new PageTimer(page.Key, PageTrigger.ProxiesDown, TimeSpan.FromMinutes(1), Away: default);
+        var timers = new PageTimers(new([page], [timer]) { At = Start }, Start.AddMinutes(10), new());
+
+        Assert.Equal(isKept, timers.Advance([], [page], _ => true).Contains(timer));
+    }
+
+    [Theory]
     [InlineData(false, null, false, true)]
     [InlineData(true, null, false, false)]
     [InlineData(false, true, false, false)]

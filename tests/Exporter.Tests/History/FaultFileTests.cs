@@ -1,3 +1,5 @@
+using ClustermgrExporter.Polling.Saved;
+
 namespace ClustermgrExporter.Tests.History;
 
 public sealed class FaultFileTests
@@ -55,6 +57,21 @@ public sealed class FaultFileTests
         recorded.Run(20 + 90);
 
         Assert.Matches(@"(?m)^clustermgr_page\{.* 1$", recorded.Polled.Page);
+    }
+
+    /// <param name="ageSeconds">Negative if the clock was set back.</param>
+    [Theory]
+    [InlineData(90, 60)]
+    [InlineData(91, 0)]
+    [InlineData(-600, 0)]
+    public void OnlyAPageThatHasJustOpenedKeepsItsTimer(int ageSeconds, int timerSeconds)
+    {
+        var start = new ClusterAnalysis(Clustermgr.Tests.Analysis.Cluster.Healthy());
+        var page = new Page(new(PageKind.QuorumDown), start.Snapshot.At.AddSeconds(-ageSeconds), default, "", "", []);
+        var timer = new PageTimer(page.Key, PageTrigger.NoLeader, TimeSpan.FromSeconds(60), Away: default);
+        var saved = new SavedFaults("prod", [], null, [], [page], [timer]);
+
+        Assert.Equal(timerSeconds, saved.Restore(start).Memory.Paging.Timers.Single().Age.TotalSeconds);
     }
 
     [Fact]
