@@ -52,7 +52,7 @@ public sealed class SparedSwitchTests : IDisposable
             {
                 Assert.InRange(reads, 10, 13);
             }
-            else if (key == TaskSwitches.Misspelled)
+            else if (key is TaskSwitches.Misspelled or "shard_node_slice_repair")
             {
                 Assert.Equal(1, reads); // not set: clustermgr logs an error for each such read
             }
