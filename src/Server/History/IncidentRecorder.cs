@@ -201,6 +201,13 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
                 );
             return;
         }
+        foreach (var open in _open)
+        {
+            open.AddFailures(
+                MoveStart(open, _writes.Failure, record => record.WriteFailures),
+                MoveStart(open, _reads.Failure, record => record.ReadFailures)
+            );
+        }
         owner.AddFailures(GetRest(_writes, other => other.WriteFailures), GetRest(_reads, other => other.ReadFailures));
         if (!requests.Measured.IsEmpty)
         {
@@ -223,6 +230,24 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
                 }
                 : null;
         }
+    }
+
+    /// <summary>The second reading of a failure can show that it began earlier. That corrects the incident which has
+    /// the first reading, even if the rest belongs to another one.</summary>
+    private TimeRange? MoveStart(
+        OpenIncident open,
+        TimeRange? failure,
+        Func<IncidentRecord, ImmutableArray<TimeRange>> getFailures
+    )
+    {
+        var parts = _open.SelectMany(one => getFailures(one.Record)).Where(part => part.To > failure?.From).ToList();
+        return
+            parts is [var first]
+            && getFailures(open.Record).Contains(first)
+            && failure!.From >= _closedUntil
+            && failure.From < first.From
+            ? new(failure.From, first.To)
+            : null;
     }
 
     private static ClusterChange Describe(ClientAnswer answer, string part, Message requests) =>
