@@ -6,9 +6,9 @@ namespace ClustermgrExporter.Tests.Alerts;
 /// when.</summary>
 public sealed class MutationTests(ITestOutputHelper output)
 {
-    /// <summary>The minimum fraction of mutants that must be detected. Half of the survivors only change how long a
-    /// value is remembered, or move a threshold between two possible values. The other half mix up two clusters, which
-    /// shows only if both have an incident at once.</summary>
+    /// <summary>The minimum fraction of mutants that must be detected. Some survivors only change how long a value is
+    /// remembered, or move a threshold between two possible values. Others mix up two clusters, which shows only if
+    /// both have an incident at once. The rest concern late samples, which only ScraperTests can play.</summary>
     private const double MinDetected = 0.93;
 
     /// <summary>Incidents that raise no alerts or many. They run against every mutant, to detect false

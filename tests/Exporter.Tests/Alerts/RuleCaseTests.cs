@@ -33,7 +33,8 @@ public sealed class RuleCaseTests
         var rows = (
             from line in lines.SelectMany(Expand)
             let words = $"{line} 0".Split(' ', '-')
-            let series = "clustermgr_" + Regex.Replace(words[2], @"=(\w+)", "=\"$1\"")
+            let isOfRules = Regex.IsMatch(words[2], @"^(ALERTS|\w+:)")
+            let series = (isOfRules ? "" : "clustermgr_") + Regex.Replace(words[2], @"=(\w+)", "=\"$1\"")
             select (
                 First: Parse(words[0]),
                 Last: Parse(words[1]),
