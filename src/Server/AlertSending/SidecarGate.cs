@@ -48,7 +48,7 @@ internal sealed class SidecarGate
     )
     {
         _hadPage = answeredAt >= now ? pages.Any(IsReady) : _hadPage;
-        // A sidecar that is cut off cannot wait for its peers to fail: one that needs a login is rarely queried.
+        // A sidecar that is cut off ignores its peers: a peer with a login is rarely queried, so its state is old.
         var isDark =
             (isUnreachable && snapshot.IsCutOff)
             || (now - answeredAt >= BlackoutSeconds && !snapshot.Sidecars.Any(Answers));

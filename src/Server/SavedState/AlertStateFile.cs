@@ -63,7 +63,8 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
             // The state is too large: drop the samples and keep the alerts, which matter more.
             text = Serialize(state with { Past = [], Memory = [] });
         }
-        (_saved, _savedAtSeconds) = (changes, now);
+        _saved = changes;
+        _savedAtSeconds = now;
         Written = WriteAsync(text);
     }
 

@@ -141,7 +141,7 @@ internal sealed record SavedFaults(
             }
         );
 
-        // A restored page gets its vote back when this process has seen its fault last.
+        // An old page gets its vote back only when its fault has lasted again in this process.
         PageTimer RestartIfOld(PageTimer timer) =>
             Pages.Any(page => page.Key == timer.Key && (start.Snapshot.At - page.Since).Duration() > FreshPage)
                 ? timer with
