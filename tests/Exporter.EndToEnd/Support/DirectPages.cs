@@ -31,9 +31,11 @@ internal static class DirectPages
             TestContext.Current.CancellationToken
         );
 
+    /// <summary>If hosts have expired, the page stays open until clustermgr's next refresh of disk status, which can be
+    /// five minutes away.</summary>
     public static Task<Notification> EndAsync(WebhookReceiver receiver, string cluster, ExporterProcess exporter) =>
         Eventually.FindAsync(
-            AlertChain.Patience,
+            TimeSpan.FromMinutes(5) + AlertChain.Patience,
             $"the end of the page of {cluster}",
             _ =>
                 Task.FromResult(
