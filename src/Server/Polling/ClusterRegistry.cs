@@ -36,6 +36,10 @@ internal sealed class ClusterRegistry(
     private readonly PollScheduler _scheduler = new(time, log);
     private readonly CollectorFactory _collectors = new(time, requestObserver + RequestLog.CreateObserver(log));
     private readonly EventSequence _events = new();
+
+    /// <summary>Held while new pollers copy the state of the old ones, which must not change until they are
+    /// replaced.</summary>
+    private readonly Lock _replacing = new();
     private volatile PartitionCheck? _partitionCheck;
     private volatile OrderedDictionary<string, RunningPoller> _pollers = [];
 
@@ -93,6 +97,17 @@ internal sealed class ClusterRegistry(
 
     public ClusterPoller? Find(string name) => _pollers.GetValueOrDefault(name)?.Poller;
 
+    /// <summary>Returns false if no cluster has that name.</summary>
+    public bool TryRaiseTestPage(string cluster, string subject)
+    {
+        lock (_replacing)
+        {
+            var poller = Find(cluster);
+            poller?.RaiseTestPage(subject);
+            return poller is not null;
+        }
+    }
+
     /// <param name="listing">A hint on where to find all cluster names, shown if no name is similar.</param>
     public string DescribeUnknown(string name, string listing) =>
         $"no cluster {Quoted.From(name)} is configured"
@@ -135,23 +150,26 @@ internal sealed class ClusterRegistry(
         var ended = old.Values.Where(polled => !kept.Contains(polled.Poller.Cluster.Name)).ToList();
         await Task.WhenAll(ended.Select(polled => polled.StopAsync()));
         var since = time.GetTimestamp();
-        _pollers = new(
-            config.Clusters.Select(cluster =>
-                KeyValuePair.Create(
-                    cluster.Name,
-                    kept.Contains(cluster.Name)
-                        ? old[cluster.Name]
-                        : StartPoller(
-                            cluster,
-                            config,
-                            transports[cluster.Name],
-                            ComputePhase(cluster.Name, spread, since),
-                            old.GetValueOrDefault(cluster.Name)?.Poller
-                        )
-                )
-            ),
-            StringComparer.Ordinal
-        );
+        lock (_replacing)
+        {
+            _pollers = new(
+                config.Clusters.Select(cluster =>
+                    KeyValuePair.Create(
+                        cluster.Name,
+                        kept.Contains(cluster.Name)
+                            ? old[cluster.Name]
+                            : StartPoller(
+                                cluster,
+                                config,
+                                transports[cluster.Name],
+                                ComputePhase(cluster.Name, spread, since),
+                                old.GetValueOrDefault(cluster.Name)?.Poller
+                            )
+                    )
+                ),
+                StringComparer.Ordinal
+            );
+        }
         (Links, Restored) = (config.Links, []);
         Incidents.Keep(_pollers.Keys);
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);

@@ -34,11 +34,10 @@ internal sealed class TestPageEndpoint(ServerOptions options, ClusterRegistry re
             );
         }
         var name = $"{context.Request.Query["cluster"]}";
-        if (registry.Find(name) is not { } cluster)
+        if (!registry.TryRaiseTestPage(name, GetSubject(id)))
         {
             return RefuseAsync(StatusCodes.Status404NotFound, registry.DescribeUnknown(name, ApiEndpoints.Clusters));
         }
-        cluster.RaiseTestPage(GetSubject(id));
         context.Response.StatusCode = StatusCodes.Status204NoContent;
         return Task.CompletedTask;
 
