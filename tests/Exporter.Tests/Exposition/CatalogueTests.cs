@@ -9,6 +9,14 @@ public sealed class CatalogueTests
     [Fact]
     public void MetricNamesAreUnique() => Assert.Distinct(All.Select(family => family.Name));
 
+    /// <summary>Remote write splits a scrape into batches, and a rule can run between two of them.</summary>
+    [Fact]
+    public void TheTextOfAPageIsExposedBeforeItsVote() =>
+        Assert.Equal(
+            ["clustermgr_page_info", "clustermgr_page"],
+            All.Select(family => family.Name).Where(name => name is "clustermgr_page" or "clustermgr_page_info")
+        );
+
     [Fact]
     public void ClusterMetricsHaveTheClustermgrPrefixAndClusterAsFirstLabel() =>
         Assert.All(

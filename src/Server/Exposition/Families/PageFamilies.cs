@@ -17,34 +17,10 @@ internal static class PageFamilies
 
     private const string Labels = "page subject host disk_id";
 
+    /// <summary>The text comes before the vote: remote write splits a scrape into batches, and a rule that runs between
+    /// two of them would page without the text.</summary>
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
-        Lines(
-            "clustermgr_page",
-            Labels,
-            "This exporter's vote on each paging alert: 1 if the alert should fire, 0 if the exporter can "
-                + "rule out its fault.",
-            "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to "
-                + "page. `subject` names what is faulty, such as a disk or a member. Healthy subjects usually have "
-                + "no series. Instead, each page has one series with an empty `subject`. Its value 0 applies to "
-                + "every subject that has no series of its own. A page names up to 20 subjects, and reports any "
-                + "further ones together, under the subject `others`.",
-            (lines, analysis) =>
-            {
-                foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
-                {
-                    lines.Add(true, GetLabels(page.Key));
-                }
-                foreach (var key in analysis.Paging.Clear)
-                {
-                    lines.Add(false, GetLabels(key));
-                }
-                if (analysis.Snapshot.TestPage is { } test)
-                {
-                    lines.Add(test.GetVote(analysis.Snapshot.At), TestPage.Name, test.Subject, "", "");
-                }
-            }
-        ),
         new(
             new Family(
                 "clustermgr_page_info",
@@ -76,6 +52,32 @@ internal static class PageFamilies
                 if (analysis.Snapshot.TestPage is { } test && test.GetVote(analysis.Snapshot.At) is true)
                 {
                     lines.Add(true, TestPage.Name, test.Subject, "", "", "", TestTitle, TestAdvice, "status");
+                }
+            }
+        ),
+        Lines(
+            "clustermgr_page",
+            Labels,
+            "This exporter's vote on each paging alert: 1 if the alert should fire, 0 if the exporter can "
+                + "rule out its fault.",
+            "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to "
+                + "page. `subject` names what is faulty, such as a disk or a member. Healthy subjects usually have "
+                + "no series. Instead, each page has one series with an empty `subject`. Its value 0 applies to "
+                + "every subject that has no series of its own. A page names up to 20 subjects, and reports any "
+                + "further ones together, under the subject `others`.",
+            (lines, analysis) =>
+            {
+                foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
+                {
+                    lines.Add(true, GetLabels(page.Key));
+                }
+                foreach (var key in analysis.Paging.Clear)
+                {
+                    lines.Add(false, GetLabels(key));
+                }
+                if (analysis.Snapshot.TestPage is { } test)
+                {
+                    lines.Add(test.GetVote(analysis.Snapshot.At), TestPage.Name, test.Subject, "", "");
                 }
             }
         ),
