@@ -124,18 +124,7 @@ internal sealed class AdminCliFixture : IDisposable
             },
             TestContext.Current.CancellationToken
         );
-        // Advance the clock in steps of 0.1 s until the command finishes, for at most 180 s.
-        for (var i = 0; i < 1800 && !running.IsCompleted; i++)
-        {
-            Clock.Advance(TimeSpan.FromSeconds(0.1));
-        }
-        // A command that has moved to the thread pool needs real time, too.
-        for (var i = 0; i < 6000 && !((IAsyncResult)running).AsyncWaitHandle.WaitOne(10); i++)
-        {
-            Clock.Advance(TimeSpan.FromSeconds(0.1));
-        }
-        Assert.True(running.IsCompleted, "the command does not end");
-        var exit = running.GetAwaiter().GetResult();
+        var exit = Clock.RunToEnd(running, atOnce: TimeSpan.FromMinutes(3));
         Screen = screen.ToString();
         return (exit, output.ToString(), error.ToString());
     }

@@ -105,14 +105,8 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
             Volumes = Scans,
             NeedsProof = NeedsProof,
         }.PollAsync(_ => true, TestContext.Current.CancellationToken);
-        // Advance the clock in steps of 0.1 s until the poll finishes, for at most 60 s.
-        for (var i = 0; i < 600 && !polling.IsCompleted; i++)
-        {
-            Clock.Advance(TimeSpan.FromSeconds(0.1));
-        }
-        Assert.True(polling.IsCompleted, "status does not end");
+        var reports = Clock.RunToEnd(polling, atOnce: TimeSpan.FromMinutes(1));
         Took = Clock.GetUtcNow() - began;
-        var reports = polling.GetAwaiter().GetResult();
         return [.. clusters.Select(cluster => reports[cluster.Name])];
     }
 }
