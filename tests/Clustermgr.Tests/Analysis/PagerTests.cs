@@ -108,6 +108,18 @@ public sealed class PagerTests
     }
 
     [Theory]
+    [InlineData(PageKind.SomeClientsFail, nameof(PageTrigger.AccessDown), true)]
+    [InlineData(PageKind.QuorumDown, nameof(PageTrigger.LeaderFlapping), false)]
+    public void OnlyQuorumDownLosesItsTimerWhenItIsOverruled(PageKind kind, string trigger, bool isKept)
+    {
+        var page = new Page(new(kind), Start, default, "", "", []) { IsOverruled = true };
+        var timer = new PageTimer(page.Key, PageTrigger.Find(trigger)!, TimeSpan.FromMinutes(1), Away: default);
+        var timers = new PageTimers(new([page], [timer]) { At = Start }, Start.AddSeconds(5), new());
+
+        Assert.Equal(isKept, timers.Advance([], [page], _ => true).Any());
+    }
+
+    [Theory]
     [InlineData(false, null, false, true)]
     [InlineData(true, null, false, false)]
     [InlineData(false, true, false, false)]

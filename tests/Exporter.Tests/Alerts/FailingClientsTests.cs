@@ -331,6 +331,18 @@ public sealed class FailingClientsTests
     public void AProbeABurstOrAHandfulOfFailuresPagesNobody(string steps, string settings) =>
         Assert.Empty(Play(14, steps, settings).Evaluate(Matrix.Compact).Pages);
 
+    /// <summary>The sidecars probe at different moments, so one pages first, and is overruled between two outages.
+    /// </summary>
+    [Fact]
+    public void SidecarsKeepPagingWhileAccessServicesKeepCrashing()
+    {
+        const string Steps = "0 traffic 10; 179+100*7 service ACCESS off; 212+100*7 service ACCESS on";
+
+        var pages = CompactRulesTests.Play(14, Steps, "access beside").GetSentPages(Matrix.Compact);
+
+        Assert.Contains(pages, page => page.From <= 620 && !(page.To < 812));
+    }
+
     [Fact]
     public void AReplicaThatLosesItsPathToTheOnlyAccessServiceIsOverruledForGood() =>
         Assert.Empty(

@@ -47,7 +47,10 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
         {
             var page = open.Find(one => one.Key == timer.Key);
             var away = canSee(timer.Key.Kind) && page?.State != PageState.Held ? timer.Away + _elapsed : timer.Away;
-            if (away <= timer.Trigger.Tolerance && page is not { IsOverruled: true })
+            // The time for which a sidecar was cut off must not count toward the next election. Other faults keep their
+            // time: a peer that sees a process work between two crashes has refuted nothing.
+            var isRefuted = page is { IsOverruled: true, Key.Kind: PageKind.QuorumDown };
+            if (away <= timer.Trigger.Tolerance && !isRefuted)
             {
                 yield return timer with
                 {
