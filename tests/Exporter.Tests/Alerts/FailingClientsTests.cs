@@ -337,10 +337,12 @@ public sealed class FailingClientsTests
     public void SidecarsKeepPagingWhileAccessServicesKeepCrashing()
     {
         const string Steps = "0 traffic 10; 179+100*7 service ACCESS off; 212+100*7 service ACCESS on";
+        const int FifthOutageEnds = 612;
+        const int LastOutageEnds = 812;
 
         var pages = CompactRulesTests.Play(14, Steps, "access beside").GetSentPages(Matrix.Compact);
 
-        Assert.Contains(pages, page => page.From <= 620 && !(page.To < 812));
+        Assert.Contains(pages, page => page.From <= FifthOutageEnds && !(page.To < LastOutageEnds));
     }
 
     [Fact]

@@ -47,10 +47,10 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
         {
             var page = open.Find(one => one.Key == timer.Key);
             var away = canSee(timer.Key.Kind) && page?.State != PageState.Held ? timer.Away + _elapsed : timer.Away;
-            // The time for which a sidecar was cut off must not count toward the next election. Other faults keep their
-            // time: a peer that sees a process work between two crashes has refuted nothing.
-            var isRefuted = page is { IsOverruled: true, Key.Kind: PageKind.QuorumDown };
-            if (away <= timer.Trigger.Tolerance && !isRefuted)
+            // An overruled QuorumDown loses its timers, or a normal election after a partition would page at once.
+            // Other pages keep theirs, because a peer also votes 0 between two crashes of a process.
+            var beginsAgain = page is { IsOverruled: true, Key.Kind: PageKind.QuorumDown };
+            if (away <= timer.Trigger.Tolerance && !beginsAgain)
             {
                 yield return timer with
                 {
