@@ -345,6 +345,18 @@ public sealed class FailingClientsTests
         Assert.Contains(pages, page => page.From <= FifthOutageEnds && !(page.To < LastOutageEnds));
     }
 
+    /// <summary>The page about the requests is due before the sidecar knows that it is cut off.</summary>
+    [Fact]
+    public void ASidecarThatLosesItsNetworkBlamesNoOtherMemberForFailingRequests()
+    {
+        const string Steps = "0 traffic 10; 60 failures 30; 110 isolate 2";
+
+        var pages = CompactRulesTests.Play(4, Steps, "access beside").GetSentPages(Matrix.Compact);
+
+        Assert.Contains(pages, page => page is { Alert: "SomeClientsFail", From: <= 120 });
+        Assert.DoesNotContain(pages, page => page.GetLabel("subject") is "10.0.0.1:9998" or "10.0.0.3:9998");
+    }
+
     [Fact]
     public void AReplicaThatLosesItsPathToTheOnlyAccessServiceIsOverruledForGood() =>
         Assert.Empty(

@@ -25,6 +25,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             .Concat(_storage.Find())
             .Concat(_clients.Find())
             .Where(_sidecar.CanSee)
+            .Select(_sidecar.DoubtOtherMember)
             .Select(_sidecar.DoubtLostQuorum);
 
     /// <summary>Conditions that page by themselves. A later, larger fault may explain such a condition too, but does

@@ -84,6 +84,15 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             && !snapshot.Disks.HasLeftService(io.Id)
         );
 
+    /// <summary>A sidecar that loses its network finds the other members unreachable some seconds before it knows that
+    /// it is cut off. Meanwhile, failing requests must not page under their names.</summary>
+    internal PageCandidate DoubtOtherMember(PageCandidate fault) =>
+        fault.Key.Kind == PageKind.MemberFault
+        && snapshot is { ReachesMajority: false, Settings.Beside: { } own }
+        && fault.Key.Subject != own
+            ? fault.Waiting(snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader))
+            : fault;
+
     /// <summary>A sidecar that is partitioned with its member sees a lost quorum. In Prometheus, the others can
     /// overrule it after their election. If it sends the page itself, no vote could reach it.</summary>
     internal PageCandidate DoubtLostQuorum(PageCandidate fault)
