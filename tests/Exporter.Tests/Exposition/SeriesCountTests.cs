@@ -5,9 +5,9 @@ namespace ClustermgrExporter.Tests.Exposition;
 /// <summary>Limits the number of series that one cluster adds to Prometheus.</summary>
 public sealed class SeriesCountTests
 {
-    /// <summary>The goal is 330. Two more are the votes that overrule an inferred failure of clients, and four
-    /// belong to the switch shard_node_slice_repair.</summary>
-    private const int Most = 336;
+    /// <summary>The goal is 330. Two more are the votes that overrule an inferred failure of clients, four
+    /// belong to the switch shard_node_slice_repair, and seven give panels the counts of disks and the risk.</summary>
+    private const int Most = 343;
 
     [Fact]
     public void AHealthyClusterOfThreeHasAtMost336Series()
