@@ -12,6 +12,9 @@ internal sealed class DiskJobs(Disk disk, string task, int total, DateTimeOffset
 
     public int Done { get; set; }
 
+    /// <summary>The job that finishes next; null if none is prepared.</summary>
+    public UnitMove? Prepared { get; set; }
+
     /// <summary>When the latest job finished, or when the work began if none has finished yet.</summary>
     public DateTimeOffset LastAt { get; set; } = began;
 }
@@ -137,7 +140,12 @@ internal sealed class SimulatedScheduler(SimulationState state)
             while (!Stalled && jobs.Done < jobs.Total && state.Now - jobs.LastAt >= every)
             {
                 jobs.LastAt += every;
-                jobs.Done += state.Volumes.MoveOne(jobs.Disk, state.Inventory) ? 1 : 0;
+                var move = jobs.Prepared is { CanFinish: true }
+                    ? jobs.Prepared
+                    : state.Volumes.PrepareMove(jobs.Disk, state.Inventory);
+                move?.Finish();
+                jobs.Done += move is not null || !state.Volumes.GetVolumesOn(jobs.Disk).Any() ? 1 : 0;
+                jobs.Prepared = state.Volumes.PrepareMove(jobs.Disk, state.Inventory);
             }
             if (Stalled)
             {

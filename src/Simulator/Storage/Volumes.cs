@@ -58,6 +58,14 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
         -Units.Count(disk => disk.Status != SimulatedDiskStatus.Normal || disk.Readonly || expired(disk));
 }
 
+/// <summary>A prepared job. It finishes onto its target, even if that disk has been marked broken meanwhile.</summary>
+internal sealed record UnitMove(Volume Volume, Disk From, Disk To)
+{
+    public bool CanFinish => Volume.Units.Contains(From) && !Volume.Units.Contains(To) && To.Host.SilentSince is null;
+
+    public void Finish() => Volume.Units[Array.IndexOf(Volume.Units, From)] = To;
+}
+
 /// <summary>The volumes of a cluster, spread over its IDCs and hosts.</summary>
 internal sealed class VolumeSet
 {
@@ -176,28 +184,21 @@ internal sealed class VolumeSet
 
     public IEnumerable<Volume> GetVolumesOn(Disk disk) => All.Where(volume => volume.Units.Contains(disk));
 
-    /// <summary>Moves one unit off a disk, to a writable disk in the same IDC that its volume does not use yet (with
-    /// host_aware, on an unused host). Returns false if units remain and none can be moved.</summary>
-    public bool MoveOne(Disk from, DiskInventory inventory)
-    {
-        var volumes = GetVolumesOn(from).ToList();
-        foreach (
-            var volume in volumes.Where(volume => !(AreHeld && from.Dropping && volume.Status == VolumeStatus.Active))
-        )
-        {
-            if (FindTarget(volume, from, inventory) is { } to)
-            {
-                volume.Units[Array.IndexOf(volume.Units, from)] = to;
-                return true;
-            }
-        }
-        return volumes.Count == 0;
-    }
+    /// <summary>Chooses a unit of a disk, and its target: a writable disk in the same IDC that the volume does not use
+    /// yet (with host_aware, on an unused host). Returns null if no unit can be moved.</summary>
+    public UnitMove? PrepareMove(Disk from, DiskInventory inventory) =>
+        GetVolumesOn(from)
+            .Where(volume => !(AreHeld && from.Dropping && volume.Status == VolumeStatus.Active))
+            .Select(volume => FindTarget(volume, from, inventory) is { } to ? new UnitMove(volume, from, to) : null)
+            .FirstOrDefault(move => move is not null);
 
     /// <summary>Moves units off the disk until it is empty or no target disk is left.</summary>
     public void MoveAll(Disk from, DiskInventory inventory)
     {
-        while (GetVolumesOn(from).Any() && MoveOne(from, inventory)) { }
+        while (PrepareMove(from, inventory) is { } move)
+        {
+            move.Finish();
+        }
     }
 
     private static Disk? FindTarget(Volume volume, Disk from, DiskInventory inventory) =>
