@@ -10,6 +10,7 @@ using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Sidecars;
+using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis;
 
@@ -30,14 +31,14 @@ public sealed class ClusterAnalysis
 
     public ClusterAnalysis(ClusterSnapshot snapshot, ClusterMemory? memory = null)
     {
-        (Snapshot, Memory, Whole) = (snapshot, memory ?? ClusterMemory.None, this);
+        (Snapshot, Memory, Polled) = (snapshot, memory ?? ClusterMemory.None, this);
         _raft = new(() => MemberAnalysis.Analyze(snapshot, Memory));
         _clients = new(() => AnalyzeClients(HostAnalysis.Analyze(Raft)));
         _volumes = new(() => new(Storage));
         _diagnosis = new(() => new(Volumes, Clients, Whole == this ? null : Whole.Diagnosis));
         _found = new(() => IncidentFinder.Find(Diagnosis));
         _incidents = new(() => LeadingIncident.AddSecondFault(LeadingIncident.Hold(Diagnosis, FoundIncidents)));
-        _paging = new(() => new Pager(Diagnosis, _found.Value, Memory.Paging).Decide());
+        _paging = new(() => new Pager(Diagnosis, _found.Value, Incidents, Memory.Paging).Decide());
     }
 
     /// <summary>Continues from stages that have run already.</summary>
@@ -47,7 +48,7 @@ public sealed class ClusterAnalysis
     {
         (_raft, _clients) = (new(clients.Raft), new(clients));
         _paging = whole?._paging ?? _paging;
-        Whole = whole is { Snapshot.ReachesMajority: true } ? whole : this;
+        Polled = whole ?? this;
     }
 
     public ClusterSnapshot Snapshot { get; }
@@ -75,7 +76,10 @@ public sealed class ClusterAnalysis
     public PageList Paging => _paging.Value;
 
     /// <summary>The analysis of all members. Differs from this instance only in a sidecar's one-member view.</summary>
-    public ClusterAnalysis Whole { get; }
+    public ClusterAnalysis Polled { get; }
+
+    /// <summary>The same, but only while most members can be reached. Otherwise this instance.</summary>
+    public ClusterAnalysis Whole => Polled == this || Polled.Snapshot.ReachesMajority ? Polled : this;
 
     /// <summary>The source of the gauges of space, disks and volumes. Among sidecars, that of the leader reports them.
     /// While it cannot, the working sidecar with the lowest node id does.</summary>
@@ -106,7 +110,8 @@ public sealed class ClusterAnalysis
             }
 
             var index = Snapshot.Members.Index().First(member => member.Item.Name == name).Index;
-            var snapshot = Snapshot with
+            // The lists of a sidecar that is cut off would contradict the newer ones of the others.
+            var snapshot = (Snapshot.IsCutOff ? Snapshot.WithoutLists() : Snapshot) with
             {
                 Members = [Snapshot.Members[index]],
                 Settings = Snapshot.Settings with { Sidecar = true, Beside = null },
@@ -128,6 +133,10 @@ public sealed class ClusterAnalysis
             return new(AnalyzeClients(new(own, Services.Hosts)), this);
         }
     }
+
+    /// <summary>Whether this sidecar reports on another member, because that member's sidecar does not answer.</summary>
+    public bool StandsInFor(MemberRecord member) =>
+        Polled != this && Snapshot.Sidecars.Any(peer => peer.Member == member.Name && peer.State == SidecarState.Gone);
 
     public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => new(snapshot);
 

@@ -15,9 +15,12 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
     /// <summary>The maximum number of requests per round for looking up the code modes of volumes.</summary>
     private const int MaxVolumeRequests = 100;
 
+    private static readonly TimeSpan JobsFinishWithin = TimeSpan.FromMinutes(1);
+
     /// <summary>The code mode of each degraded volume, by volume ID. Needed only if the cluster has several.</summary>
     private readonly Dictionary<ulong, int> _modes = [];
 
+    private Dictionary<ulong, (DateTimeOffset At, DateTimeOffset? RecheckAt)> _listings = [];
     private bool _needsModes;
 
     /// <summary>True if the set of unavailable disks has changed, units have moved, or code modes are
@@ -44,12 +47,7 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
         var total = 0;
         var exact = idcs.TakeWhile(idc => (total += idc.Count()) <= MaxLists).ToList();
         var listed = exact.SelectMany(idc => idc).ToHashSet();
-        foreach (var disk in lists.Keys.Where(disk => !listed.Contains(disk) || HasMoved(disk)).ToList())
-        {
-            lists.Remove(disk);
-        }
-
-        var isRead = await cluster.Units.ReadListsAsync(listed, ct);
+        var isRead = await UpdateListsAsync(listed, ct);
         var lost = lists
             .SelectMany(list => list.Value.Where(unit => map.IsLost(list.Key, unit.Volume)))
             .AggregateBy(unit => unit.Volume, default(UnitSet), (units, unit) => units.Add(unit.Position))
@@ -116,7 +114,31 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
             ? only.Number
             : _modes.GetValueOrDefault(volume.Key, CodeMode.Unread);
 
-    /// <summary>Whether a repair or drop has moved units off the disk since its unit list was cached.</summary>
-    private bool HasMoved(ulong disk) =>
-        cluster.State.Snapshot.Disks.Progress.GetValueOrDefault(disk)?.Left < cluster.Units.Lists[disk].Length;
+    /// <summary>Whether a disk's units may have changed since they were listed. Even a failed disk can gain units,
+    /// because a prepared job finishes onto its target. Only abnormal disks are counted regularly, so the others are
+    /// listed once more if a migration was running.</summary>
+    private bool HasMoved(ulong disk)
+    {
+        var (listedAt, recheckAt) = _listings.GetValueOrDefault(disk);
+        return cluster.State.Snapshot.Disks.Progress.GetValueOrDefault(disk) is { } counted
+            ? counted.ReadAt >= listedAt && counted.Left != cluster.Units.Lists[disk].Length
+            : cluster.Clock.Now >= recheckAt;
+    }
+
+    /// <summary>Reads the unit lists of these disks that are missing or outdated, and drops all others.</summary>
+    private Task<bool> UpdateListsAsync(HashSet<ulong> disks, CancellationToken ct)
+    {
+        var (lists, now) = (cluster.Units.Lists, cluster.Clock.Now);
+        foreach (var disk in lists.Keys.Where(disk => !disks.Contains(disk) || HasMoved(disk)).ToList())
+        {
+            lists.Remove(disk);
+        }
+        var isMigrating = cluster.State.Snapshot.Disks.Disks.Any(disk => disk.IsUnderWay);
+        _listings = _listings.Where(listing => disks.Contains(listing.Key)).ToDictionary();
+        foreach (var disk in disks.Except(lists.Keys))
+        {
+            _listings[disk] = (now, isMigrating && !_listings.ContainsKey(disk) ? now + JobsFinishWithin : null);
+        }
+        return cluster.Units.ReadListsAsync(disks, ct);
+    }
 }

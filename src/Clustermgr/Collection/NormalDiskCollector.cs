@@ -15,16 +15,22 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(20);
 
     private (DateTimeOffset At, int Blobnodes) _lastScan;
+    private (double Total, double Readonly)? _statisticsAtScan;
 
     /// <summary>Whether the last list came from a member that has just restarted. Until a disk's first heartbeat, a
     /// member lists the chunk counts of its database, which can be as old as the disk.</summary>
     private bool _wasTooEarly;
 
     /// <summary>Whether to list the disks again before the interval is over. A new address may be that of a blobnode
-    /// that has moved.</summary>
+    /// that has moved. The list must also stay as new as the statistics, because disks are counted from it.</summary>
     public bool IsDue =>
         cluster.Clock.Now - _lastScan.At >= RetryInterval
-        && (_wasTooEarly || (_lastScan.Blobnodes > 0 && CountBlobnodes() > _lastScan.Blobnodes));
+        && (
+            _wasTooEarly || HaveStatisticsChanged || (_lastScan.Blobnodes > 0 && CountBlobnodes() > _lastScan.Blobnodes)
+        );
+
+    private bool HaveStatisticsChanged =>
+        _statisticsAtScan is { } before && SumStatistics() is { } now && now != before;
 
     /// <summary>Lists all normal disks into the snapshot. Returns false if the scan was aborted.</summary>
     /// <param name="isUrgent">True to read without pauses, and to abort at the first failure.</param>
@@ -32,6 +38,7 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     {
         var (share, failures) = isUrgent ? (ScanShare.Urgent, 1) : (ScanShare.Background, MaxDiskFailures);
         var blobnodes = CountBlobnodes();
+        _statisticsAtScan = SumStatistics();
         var hosts = await ScanAsync(share, failures, null, ct);
         _lastScan = (cluster.Clock.Now, blobnodes > 0 ? blobnodes : hosts?.Hosts.Count ?? 0);
         if (hosts is null)
@@ -120,4 +127,9 @@ public sealed class NormalDiskCollector(ClusterCollector cluster)
     }
 
     private int CountBlobnodes() => cluster.State.Snapshot.Hosts.All.Count(host => host.IsBlobnode);
+
+    private (double Total, double Readonly)? SumStatistics() =>
+        cluster.State.Snapshot.LastStatistics?.Blobnodes?.Idcs is { } idcs
+            ? (idcs.Sum(idc => (double)(idc.Total ?? 0)), idcs.Sum(idc => (double)(idc.Readonly ?? 0)))
+            : null;
 }

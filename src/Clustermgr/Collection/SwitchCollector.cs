@@ -15,10 +15,35 @@ public sealed class SwitchCollector(ClusterCollector cluster)
     private static readonly TimeSpan SecondReadDelay = TimeSpan.FromMilliseconds(250);
 
     private ImmutableArray<string> _skipped = [];
+    private HashSet<ulong> _knownFailures = [];
 
     /// <summary>True if the last round skipped a switch that the scheduler no longer reports as enabled.</summary>
     public bool HasUnconfirmed =>
         cluster.State.Snapshot.Switches.Any(entry => _skipped.Contains(entry.Key) && !IsConfirmed(entry));
+
+    /// <summary>Whether a disk has failed since the switch disk_repair was last read for that reason.</summary>
+    public bool HasNewFailure => !_knownFailures.IsSupersetOf(FailedDisks);
+
+    private IEnumerable<ulong> FailedDisks =>
+        cluster
+            .State.Snapshot.Disks.Disks.Where(disk => disk.State == DiskState.Broken)
+            .Select(disk => disk.Disk.Id)
+            .Concat(
+                cluster.State.Snapshot.Hosts.Suspects.SelectMany(host => host.Probes.FailedDisks, (_, disk) => disk.Id)
+            );
+
+    /// <summary>Reads disk_repair if a disk has just failed. Its page advises waiting only if repair is on.</summary>
+    public async Task CollectAfterFailureAsync(CancellationToken ct)
+    {
+        if (HasNewFailure)
+        {
+            _knownFailures = [.. FailedDisks];
+            await new ReadRound(cluster, Endpoint.Config).AskAsync(
+                client => client.GetSwitchAsync(TaskReading.DiskRepair, ct),
+                (before, reading, at) => before.Apply(TaskReading.DiskRepair, reading, at)
+            );
+        }
+    }
 
     private bool IsConfirmed(SwitchRecord entry) => TaskSwitches.IsConfirmedBy(entry, cluster.State.Snapshot.Scheduler);
 

@@ -16,6 +16,9 @@ public static class Messages
     public static Message No => Of($"no");
     public static Message AtRisk => Of($"at risk");
     public static Message OnAndOff => Of($"intermittently");
+    public static Message OnlyCached => Of($"only cached volumes");
+
+    public static Message OnlyCachedIn(string idcs) => Of($"only cached volumes in {idcs}");
 
     public static Message NotIn(string idcs) => Of($"not in {idcs}");
 
@@ -31,7 +34,7 @@ public static class Messages
     public static Message NoClientCanWrite => Of($"No client can write");
     public static Message NoClientCanRead => Of($"No client can read");
 
-    public static Message NoClientIn(string idcs) => Of($"No client in {idcs} can write or read");
+    public static Message NoClientIn(string idcs) => Of($"No client in {idcs} can write");
 
     public static Message SomeClientsCannotWriteOrRead => Of($"Some clients cannot write or read");
     public static Message SomeClientsCannotWrite => Of($"Some clients cannot write");
@@ -174,6 +177,8 @@ public static class Messages
 
     public static Message IdcExpired(string idcs) => Of($"all blobnodes in {idcs} are down");
 
+    public static Message AllProxiesDown => Of($"all proxies are down");
+
     public static Message ProxiesDown(string idc) => Of($"all proxies in {idc} are down");
 
     public static Message KafkaUnreachable => Of($"the proxies cannot reach Kafka, so nothing is deleted");
@@ -307,7 +312,7 @@ public static class Messages
         Of($"Check that Kafka answers, and restart the leading scheduler.");
     public static Message StartKafka => Of($"Start the Kafka brokers.");
 
-    public static Message Enable(Message task) => Of($"Enable {task}.");
+    public static Message Enable(Message task) => Of($"Enable {task}: only the value true works, not Enable.");
 
     public static Message Disable(Message task) => Of($"Disable {task}.");
 

@@ -91,6 +91,13 @@ public static class SnapshotUpdates
         bool IsStaleSwitch(SwitchRecord entry) => IsStale(entry.ReadAt, settings.TaskInterval);
     }
 
+    /// <summary>Drops the switches and the lists of abnormal disks before they are stale.</summary>
+    internal static ClusterSnapshot WithoutLists(this ClusterSnapshot snapshot) =>
+        snapshot.UpdateSwitches(_ => true, entry => entry with { Reading = null, ReadAt = null }) with
+        {
+            Disks = snapshot.Disks.WithLists(snapshot.Disks.Lists.Clear(), snapshot.At, snapshot.HostChunks),
+        };
+
     /// <summary>Carries a cluster's state (counters, first-seen times, voters) over to a new configuration.</summary>
     /// <param name="initial">An empty snapshot with the new settings.</param>
     /// <param name="isSameCluster">True to keep the state even if the members changed, as with DNS discovery.</param>

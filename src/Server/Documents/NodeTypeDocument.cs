@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 
 namespace ClustermgrExporter.Documents;
@@ -16,9 +15,5 @@ internal sealed class NodeTypeDocument(DiskAnalysis analysis, string nodeType, S
     public long? ReservedBytes => space.Reserved;
     public long? Nodes => space.Nodes;
     public long? Disks => space.Disks;
-    public IEnumerable<IdcDocument> Idcs =>
-        space.Idcs.Select(idc => new IdcDocument(
-            idc,
-            nodeType == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null
-        ));
+    public IEnumerable<IdcDocument> Idcs => space.Idcs.Select(idc => new IdcDocument(analysis, nodeType, idc));
 }

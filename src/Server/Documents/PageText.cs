@@ -18,11 +18,11 @@ internal sealed record PageText(string Title, string Advice)
         var when = snapshot.ToWallClock(page.LastSeen) is { } at
             ? $"{at.UtcDateTime:MM-dd HH:mm} UTC"
             : "before a restart";
-        var title = $"{page.Title} (last seen {when})";
+        var title = $"{page.Worst?.Title ?? page.Title} (last seen {when})";
         if (page.State == PageState.Held)
         {
             return new(
-                Incident.Shorten($"Held: {title}"),
+                Incident.Shorten($"Held: {page.Title} (last seen {when})"),
                 "This page is held: neither the fault nor its end can be seen. The status page shows what is known now."
             );
         }
@@ -36,11 +36,11 @@ internal sealed record PageText(string Title, string Advice)
         {
             return new(Incident.Shorten(title), "The disk is being repaired. Do not pull it before it is empty.");
         }
-        if (disks.Exists(disk => disk.IsRepaired))
+        if (disks.Where(disk => disk.IsRepaired).MaxBy(disk => disk.Since) is { Disk: var repaired })
         {
             return new(
-                Incident.Shorten(title),
-                "The data is repaired. Replace the disk when disk show says that it may be pulled."
+                Incident.Shorten($"The data of disk {repaired.Id} is repaired: {repaired.Path} on {repaired.HostName}"),
+                "Replace the disk when disk show says that it may be pulled."
             );
         }
         var steps = page.Remediation.IsEmpty ? "Follow the runbook." : string.Join(' ', page.Remediation);

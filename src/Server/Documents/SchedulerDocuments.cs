@@ -29,8 +29,7 @@ internal sealed class DiskProgressDocument(ClusterAnalysis analysis, DiskProgres
     public long Done => disk.Done;
 
     /// <summary>The observed job completion rate; null until there is enough data.</summary>
-    public double? JobsPerMinute =>
-        ProgressFacts.GetJobsPerMinute(analysis.Storage, disk) is { } rate ? Math.Round(rate, 3) : null;
+    public double? JobsPerMinute => disk.GetRate() * 60 is { } rate ? Math.Round(rate, 3) : null;
 
     /// <summary>The estimated time to completion at the observed rate; null if unknown.</summary>
     public long? SecondsLeft =>

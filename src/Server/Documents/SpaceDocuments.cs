@@ -1,19 +1,20 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 
 namespace ClustermgrExporter.Documents;
 
 /// <summary>The disk counts of one IDC. A disk can be counted in more than one state.</summary>
-internal sealed class IdcDocument(IdcReading idc, IdcReserve? reserve)
+internal sealed class IdcDocument(DiskAnalysis analysis, string nodeType, IdcReading idc)
 {
     public string Idc => idc.Idc;
     public long? Total => idc.Total;
     public long? Available => idc.Available;
-    public long? Usable => DiskFacts.Usable(idc);
+    public long? Usable => analysis.CountUsable(nodeType, idc);
     public long? Readonly => idc.Readonly;
-    public long? Expired => idc.Expired;
+    public long? Expired => analysis.CountExpired(nodeType, idc);
     public long? Broken => idc.Broken;
     public long? Repairing => idc.Repairing;
     public long? Repaired => idc.Repaired;
@@ -21,7 +22,7 @@ internal sealed class IdcDocument(IdcReading idc, IdcReserve? reserve)
     public long? Dropped => idc.Dropped;
     public long? Chunks => idc.Chunks;
     public long? ChunksFree => idc.ChunksFree;
-    public long? ChunksUsable => reserve?.Usable;
+    public long? ChunksUsable => nodeType == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc)?.Usable : null;
 }
 
 internal sealed class DiskDocument(ClusterSnapshot snapshot, DiskRecord record)

@@ -25,6 +25,8 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private static readonly TimeSpan EmptyStockInterval = TimeSpan.FromMinutes(1);
 
     private Task<bool> _listing = Task.FromResult(false);
+    private Task<bool> _probing = Task.FromResult(false);
+    private Task<bool> _measuring = Task.FromResult(false);
     private DateTimeOffset _disksListedAt;
     private (double, double, double, double, double)? _listedDiskCounts;
 
@@ -69,12 +71,12 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
 
         if (cluster.Probes is { } probes)
         {
-            yield return new(config.PollInterval, probes.CollectAsync, (_, _) => true);
+            yield return new(config.PollInterval, ct => _probing = probes.CollectAsync(ct), (_, _) => true);
         }
 
         if (cluster.DiskIo is { } io)
         {
-            yield return new(config.PollInterval, io.CollectAsync, (_, _) => true);
+            yield return new(config.PollInterval, ct => _measuring = io.CollectAsync(ct), (_, _) => true);
         }
         if (cluster.Access is { } access)
         {
@@ -86,11 +88,16 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
             yield return new(config.VolumeScanInterval, cluster.Volumes.CollectAsync, (_, _) => IsScanDue());
         }
 
-        // The first page about a disk must name it and the risk, so read both in the round that finds the fault.
+        // The first page about a disk must name it, the risk and the switch, so read them as soon as it is found.
         yield return new(
             config.DiskInterval,
             FollowUpDisksAsync,
-            When(() => HaveCountsChanged || cluster.LostUnits.IsDue)
+            When(() =>
+                HaveCountsChanged
+                || cluster.LostUnits.IsDue
+                || cluster.Switches.HasNewFailure
+                || FindRunningReads().Count > 0
+            )
         )
         {
             Delay = TimeSpan.FromMilliseconds(250),
@@ -155,15 +162,30 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         return _listing;
     }
 
-    /// <summary>The leader's /stat response can arrive after the other reads of its round have started.</summary>
+    /// <summary>Follows up on each read of this round that can find a failed disk, as soon as that read ends. The
+    /// leader's /stat response can arrive after those reads have started.</summary>
     private async Task<bool> FollowUpDisksAsync(CancellationToken ct)
     {
         if (HaveCountsChanged)
         {
             await ListDisksAsync(ct);
         }
-        return await cluster.LostUnits.CollectAsync(ct);
+
+        var running = FindRunningReads();
+        while (true)
+        {
+            await cluster.Switches.CollectAfterFailureAsync(ct);
+            var isCounted = await cluster.LostUnits.CollectAsync(ct);
+            if (!isCounted || running.Count == 0)
+            {
+                return isCounted;
+            }
+            running.Remove(await Task.WhenAny(running));
+        }
     }
+
+    private List<Task> FindRunningReads() =>
+        [.. ((Task[])[_listing, _probing, _measuring]).Where(read => !read.IsCompleted)];
 
     /// <summary>True if the leader's disk counts changed, a blobnode reports an unlisted disk failure, or the repair
     /// progress is old: progress changes more often than the disk lists do.</summary>

@@ -55,9 +55,9 @@ public sealed class ClusterFactsTests
         };
         var analysis = ClusterAnalysis.FromSnapshot(Of("a").Says(0, Leader(1, 5, [1]).WithSpace(z0, z1)));
 
-        Assert.Equal(19, DiskFacts.Sum(analysis.Storage, (_, idc) => DiskFacts.Usable(idc)));
+        Assert.Equal(19, DiskFacts.Sum(analysis.Storage, analysis.Storage.CountUsable));
         Assert.Null(DiskFacts.Sum(analysis.Storage, (_, idc) => idc.Broken));
-        Assert.Null(DiskFacts.Sum(ClusterAnalysis.FromSnapshot(Healthy()).Storage, (_, idc) => DiskFacts.Usable(idc)));
+        Assert.Null(DiskFacts.Sum(ClusterAnalysis.FromSnapshot(Healthy()).Storage, analysis.Storage.CountUsable));
         Assert.Null(DiskFacts.Sum(analysis.Storage, (_, _) => long.MaxValue));
         Assert.Equal(["blobnode"], DiskFacts.NodeTypes(analysis.Raft.Leader!.Reading).Select(node => node.Type));
     }

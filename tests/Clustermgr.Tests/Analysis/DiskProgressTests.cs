@@ -9,12 +9,12 @@ public sealed class DiskProgressTests
     public void RemainingTimeIsUnknownUntilARateIsObserved()
     {
         var disk = After(null, 0, 90);
-        Assert.Null(disk.EstimateRemaining(At(0)));
+        Assert.Null(disk.EstimateRemaining());
         disk = After(disk, 30, 87);
-        Assert.Null(disk.EstimateRemaining(At(30))); // one step is not enough for a rate
+        Assert.Null(disk.EstimateRemaining()); // one step is not enough for a rate
         disk = After(disk, 60, 84);
-        Assert.Equal(0.1, disk.Rate(At(60)));
-        Assert.Equal(TimeSpan.FromSeconds(840), disk.EstimateRemaining(At(60)));
+        Assert.Equal(0.1, disk.GetRate());
+        Assert.Equal(TimeSpan.FromSeconds(840), disk.EstimateRemaining());
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public sealed class DiskProgressTests
 
         var moves = After(After(waits, 270, 210), 300, 180);
 
-        Assert.Equal(TimeSpan.FromMinutes(3), moves.EstimateRemaining(At(300)));
+        Assert.Equal(TimeSpan.FromMinutes(3), moves.EstimateRemaining());
     }
 
     [Fact]
@@ -33,8 +33,8 @@ public sealed class DiskProgressTests
         var disk = After(After(After(null, 0, 90), 30, 87), 60, 84);
         var stalled = After(disk, 600, 84);
         Assert.Equal(At(60), stalled.AdvancedAt);
-        Assert.Equal(0.01, stalled.Rate(At(600)));
-        Assert.Equal(TimeSpan.FromSeconds(8400), stalled.EstimateRemaining(At(600)));
+        Assert.Equal(0.01, stalled.GetRate());
+        Assert.Equal(TimeSpan.FromSeconds(8400), stalled.EstimateRemaining());
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class DiskProgressTests
         var disk = After(After(After(null, 0, 4), 60, 2), 120, 0);
         Assert.True(disk.IsDone);
         Assert.Equal((4, 4), (disk.Total, disk.Done));
-        Assert.Null(disk.EstimateRemaining(At(120)));
+        Assert.Null(disk.EstimateRemaining());
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class DiskProgressTests
             disk = After(disk, i * 60, 1_000_000 - (i < 100 ? i : 100 + ((i - 100) * 10)));
         }
         Assert.InRange(disk!.Marks.Length, 3, 33);
-        Assert.Equal(10 / 60.0, disk.Rate(At(200 * 60))!.Value, 3);
+        Assert.Equal(10 / 60.0, disk.GetRate()!.Value, 3);
     }
 
     /// <summary>Recordings of a real cluster that dropped two disks. While the second disk waits, the scheduler reports

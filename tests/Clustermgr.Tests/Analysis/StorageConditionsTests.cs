@@ -14,21 +14,21 @@ public sealed class StorageConditionsTests
 
         AssertHolds(
             Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1"),
-            "proxies_down: All proxies in z0 are offline: clients there can neither write nor read. http://10.3.0.1 "
+            "proxies_down: All proxies in z0 are offline: clients there cannot write, and reads may fail. http://10.3.0.1 "
                 + "has an expired heartbeat (unverified).",
             "service_offline: http://10.3.0.1 has an expired heartbeat (unverified)."
         );
     }
 
     [Theory]
-    [InlineData("z0", "No client in z0 can write or read: all proxies in z0 are down")]
+    [InlineData("z0", "No client in z0 can write: all proxies in z0 are down")]
     [InlineData(
         "region-one-zone-a",
-        "No client in region-one-zone-a can write or read: all proxies in region-one-zone-a are down"
+        "No client in region-one-zone-a can write: all proxies in region-one-zone-a are down"
     )]
     [InlineData(
         "a-name-that-is-longer-than-any-title-can-be-and-nobody-would-choose-it-for-an-idc",
-        "No client in a-name-that…t-for-an-idc can write or read: all proxies in a-name-that…t-for-an-idc are down"
+        "No client in a-name-that…t-for-an-idc can write: all proxies in a-name-that…t-for-an-idc are down"
     )]
     public void IncidentTitleWithALongIdcNameKeepsItsVerb(string idc, string title)
     {

@@ -73,6 +73,10 @@ internal static class FleetFacts
             .Query("K")
             .Is(RepairOff, 2, ("title", "Degraded: disks are broken, and disk_repair is off"))
             .Is(Healthy, 0)
+            .Query("L")
+            .Is(Healthy, 6)
+            .Is(RepairOff, 5)
+            .None(Blind)
             .Panel("Firing alerts")
             .Within("", 4, 40, ("severity", "page"))
             .Within("", 4, 40, ("severity", "ticket"));

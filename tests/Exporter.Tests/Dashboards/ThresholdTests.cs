@@ -26,6 +26,13 @@ public sealed class ThresholdTests
                 "condition=\"no_quorum_margin\"",
                 "voters that follow - majority <= 0"
             ),
+            new(
+                "Units the worst volume can lose",
+                1,
+                "VolumeAtRisk",
+                "condition=\"volume_at_risk\"",
+                "units left <= 0"
+            ),
             new("IDCs with lost disks", 2, "BrokenInTwoIdcs", ":count >= 2"),
             new("Broken disks", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
             new(
@@ -62,6 +69,7 @@ public sealed class ThresholdTests
                 "condition=\"no_quorum_margin\"",
                 "voters that follow - majority <= 0"
             ),
+            new("Clusters/worst volume", 1, "VolumeAtRisk", "condition=\"volume_at_risk\"", "units left <= 0"),
             new("Clusters/broken disks", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
             new("Clusters/writable", 0.05, "WritableSpaceCritical", "ratio) < 0.05"),
             new("Clusters/writable", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
@@ -89,9 +97,9 @@ public sealed class ThresholdTests
         ("fleet", "No member answers", "red", "== 0"),
         ("fleet", "Clients cannot write", "red", "< 1"),
         ("fleet", "No leader", "red", "== 0"),
-        ("fleet", "No fault tolerance", "red", "<= 0"),
+        ("fleet", "No fault tolerance", "red", "<= bool 0"),
         ("fleet", "With broken disks", "red", "> 0"),
-        ("fleet", "Repair off with broken disks", "red", "== -1"),
+        ("fleet", "Repair off with broken disks", "red", "< bool 0"),
         ("fleet", "Nearly full", "red", "< 0.05"),
         ("fleet", "Clusters/pages", "red", "severity=~\"page|critical\""),
         ("fleet", "Clusters/tickets", "yellow", "severity=~\"ticket|warning\""),

@@ -66,6 +66,10 @@ public sealed class CatalogueTests
                         or "clustermgr_client_requests_total"
                         or "clustermgr_access_state_info"
                         or "clustermgr_worst_volume_units_left"
+                        or "clustermgr_intact_volume_units_left"
+                        or "clustermgr_other_member_up"
+                        or "clustermgr_disk_migration_jobs_per_second"
+                        or "clustermgr_disk_migration_remaining_seconds"
                     )
             )
             .ToList();

@@ -41,6 +41,8 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         new("hosts_spare", DiskLists, state => ByIdc(state, disks => CountHostsWithSpace(disks) - 4)),
         new("largest_host_chunks", DiskLists, state => ByIdc(state, GetLargestHost)),
         new("host_chunks_free_median", DiskLists, state => [("", GetMedianFree(state))]),
+        new("disks", DiskLists, CountDisks),
+        new("disks_registered", Poll, CountRegisteredDisks),
         new("disk_units", DiskLists, CountUnitsOfFailedDisks),
         new("worst_volume_units_left", DiskLists, state => [("kind=exact", 6 - CountMissing(state).Max())]),
         new("volumes_degraded", DiskLists, CountDegradedVolumes),
@@ -78,6 +80,31 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         group disk by disk.Host.Idc into idc
         select ($"idc={idc.Key}", (double)compute([.. idc]));
 
+    private static IEnumerable<(string, double)> CountDisks(SimulationState state)
+    {
+        (string Name, Func<Disk, bool> Has)[] states =
+        [
+            ("available", IsAvailable),
+            ("readonly", disk => disk is { Status: SimulatedDiskStatus.Normal, Readonly: true }),
+            ("silent", disk => IsAvailable(disk) && disk.Host.SilentSince is not null),
+            ("broken", disk => disk.Status == SimulatedDiskStatus.Broken),
+            ("repairing", disk => disk.Status == SimulatedDiskStatus.Repairing),
+            ("repaired", disk => disk.Status == SimulatedDiskStatus.Repaired),
+            ("dropping", disk => disk.Dropping),
+            ("dropped", disk => disk.Status == SimulatedDiskStatus.Dropped),
+        ];
+        return from idc in state.Inventory.Disks.GroupBy(disk => disk.Host.Idc)
+            from counted in states
+            select ($"node_type=blobnode,idc={idc.Key},state={counted.Name}", (double)idc.Count(counted.Has));
+
+        static bool IsAvailable(Disk disk) => disk is { Status: SimulatedDiskStatus.Normal, Readonly: false };
+    }
+
+    private static IEnumerable<(string, double)> CountRegisteredDisks(SimulationState state) =>
+        state
+            .Inventory.Disks.CountBy(disk => disk.Host.Idc)
+            .Select(idc => ($"node_type=blobnode,idc={idc.Key}", (double)idc.Value));
+
     private static long GetUsable(Disk disk) => disk.Readonly || disk.Dropping ? 0 : disk.FreeChunks;
 
     private static int CountHostsWithSpace(List<Disk> disks) =>
@@ -101,7 +128,7 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
             (double)state.Volumes.GetVolumesOn(disk).Count()
         );
 
-    private static IEnumerable<int> CountMissing(SimulationState state) =>
+    public static IEnumerable<int> CountMissing(SimulationState state) =>
         state.Volumes.All.Select(volume =>
             volume.Units.Count(disk =>
                 disk.Status != SimulatedDiskStatus.Normal

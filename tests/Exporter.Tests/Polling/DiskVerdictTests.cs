@@ -170,7 +170,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
         Play("disk 5 repaired", seconds: 70);
         var text = Documents.PageText.Create(Assert.Single(Analysis.Paging.Open), Analysis.Snapshot);
-        Assert.StartsWith("The data is repaired. Replace", text.Advice, StringComparison.Ordinal);
+        Assert.StartsWith("Replace the disk", text.Advice, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -45,7 +45,7 @@ public sealed class SchedulerPollingTests : IDisposable
             polled.Page,
             StringComparison.Ordinal
         );
-        Assert.Equal(0.1, disk.Rate(polled.Analysis.Snapshot.At)!.Value, 0.02);
+        Assert.Equal(0.1, disk.GetRate()!.Value, 0.02);
         var left = ProgressFacts.EstimateRemaining(polled.Analysis.Storage, disk)!.Value;
         Assert.InRange(left.TotalSeconds, disk.Left * 7, disk.Left * 14);
         Assert.Equal(

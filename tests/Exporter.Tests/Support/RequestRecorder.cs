@@ -15,9 +15,12 @@ internal sealed class RequestRecorder(HttpMessageHandler cluster) : DelegatingHa
     public Func<HttpRequestMessage, CancellationToken, Task<HttpResponseMessage>?> Intercept { get; set; } =
         (_, _) => null;
 
+    /// <summary>Delays a request.</summary>
+    public Func<HttpRequestMessage, Task> Pause { get; set; } = _ => Task.CompletedTask;
+
     public int Count(string prefix) => Requests.Count(path => path.StartsWith(prefix, StringComparison.Ordinal));
 
-    protected override Task<HttpResponseMessage> SendAsync(
+    protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
         CancellationToken cancellationToken
     )
@@ -28,8 +31,9 @@ internal sealed class RequestRecorder(HttpMessageHandler cluster) : DelegatingHa
             Requests.Add(path);
         }
 
+        await Pause(request);
         return Instead(path) is { } body
-            ? Task.FromResult(new HttpResponseMessage { Content = new StringContent(body), RequestMessage = request })
-            : Intercept(request, cancellationToken) ?? base.SendAsync(request, cancellationToken);
+            ? new HttpResponseMessage { Content = new StringContent(body), RequestMessage = request }
+            : await (Intercept(request, cancellationToken) ?? base.SendAsync(request, cancellationToken));
     }
 }

@@ -23,6 +23,9 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// that was briefly hung rejects clients only until it has refreshed its disk statistics.</summary>
     public bool? IsLasting { get; init; } = false;
 
+    /// <summary>True for reads without a proxy, which work for the volumes that an access service has cached.</summary>
+    internal bool NeedsCache { get; init; }
+
     /// <summary>Whether requests fail, and the members show no reason.</summary>
     public bool IsUnexplained => Obstacle is WriteObstacle.Canary or WriteObstacle.Requests;
 
@@ -34,7 +37,10 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
         Answer switch
         {
             ClientCan.Yes when Obstacle is not null => Messages.AtRisk,
-            ClientCan.Sometimes when Obstacle == WriteObstacle.Proxies => Messages.NotIn(JoinedWhere),
+            ClientCan.Sometimes when NeedsCache && Failing.IsEmpty => Where.IsEmpty
+                ? Messages.OnlyCached
+                : Messages.OnlyCachedIn(JoinedWhere),
+            ClientCan.Sometimes when Obstacle == WriteObstacle.Proxies && !Where.IsEmpty => Messages.NotIn(JoinedWhere),
             ClientCan.Sometimes when Obstacle == WriteObstacle.CodeModes => Messages.NotWith(JoinedWhere),
             ClientCan.Sometimes when IsUnexplained && !Where.IsEmpty => Messages.NotThrough(JoinedWhere),
             ClientCan.Yes => Messages.Yes,

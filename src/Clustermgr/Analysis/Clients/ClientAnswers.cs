@@ -38,14 +38,15 @@ internal static class ClientAnswers
         return AddAttempts(answer, canaries, canary => canary.Put);
     }
 
-    /// <summary>Reads fail in an IDC without a working proxy; other read failures show only in canary results. Null if
-    /// no failure is known and no canary confirms that reads work.</summary>
+    /// <summary>Without a proxy, only cached volumes can be read; other read failures show only in canary results. Null
+    /// if no failure is known and no canary confirms that reads work.</summary>
     public static ClientAnswer? Read(HostAnalysis analysis)
     {
         var concluded = FromProxies(analysis);
         var canaries = analysis.Snapshot.CanaryTries.ToList();
         var works = canaries.Count > 0 && canaries.TrueForAll(canary => canary.Get.IsFailing is false);
-        var answer = FindFailing(canaries, canary => canary.Get, concluded) ?? concluded ?? (works ? Works : null);
+        var cached = concluded is null ? null : concluded with { Answer = ClientCan.Sometimes, NeedsCache = true };
+        var answer = FindFailing(canaries, canary => canary.Get, concluded) ?? cached ?? (works ? Works : null);
         return AddAttempts(answer, canaries, canary => canary.Get);
     }
 
@@ -216,7 +217,7 @@ internal static class ClientAnswers
         );
     }
 
-    private static ClientAnswer? FromProxies(HostAnalysis analysis) =>
+    public static ClientAnswer? FromProxies(HostAnalysis analysis) =>
         analysis.FindIdcsWithoutProxy().ToList() switch
         {
             [] => null,

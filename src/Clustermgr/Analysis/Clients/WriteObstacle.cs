@@ -43,7 +43,7 @@ public enum WriteObstacle
     /// <summary>Requests of real clients fail, or their access service is dead, and no other cause is known.</summary>
     Requests,
 
-    /// <summary>All proxies of an IDC are offline, so clients in that IDC can neither write nor read.</summary>
+    /// <summary>All proxies of an IDC are offline, so clients in that IDC cannot write, and reads may fail.</summary>
     Proxies,
 
     /// <summary>An operator has set a member to read_only.</summary>

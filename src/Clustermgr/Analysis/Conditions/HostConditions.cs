@@ -81,7 +81,7 @@ internal static class HostConditions
                 select new Finding(
                     new(Idc: idc),
                     [
-                        $"All proxies in {idc} are offline: clients there can neither write nor read.",
+                        $"All proxies in {idc} are offline: clients there cannot write, and reads may fail.",
                         .. Describe(proxies.Where(proxy => proxy.Idc == idc)),
                     ]
                 )

@@ -185,14 +185,7 @@ internal static class TaskConditions
         var broken = DiskFacts.GetBroken(analysis).Select(row => (row.Type, row.Idc, State: "broken", row.Disks));
         var repairing = DiskFacts
             .Idcs(analysis.Statistics)
-            .Select(row =>
-                (
-                    row.Type,
-                    row.Idc.Idc,
-                    State: "repairing",
-                    Disks: DiskFacts.Count(analysis.Snapshot, row.Type, row.Idc, DiskState.Repairing) ?? 0
-                )
-            );
+            .Select(row => (row.Type, row.Idc.Idc, State: "repairing", Disks: row.Idc.Repairing ?? 0));
         return broken
             .Concat(repairing)
             .Where(row => row.Type == type && row.Disks > 0)

@@ -18,14 +18,16 @@ public sealed class DiskAnalysis
     // These visit every disk or host, and most analyses are replaced before anything reads them.
     private readonly Lazy<DiskHealths> _health;
     private readonly Lazy<DiskMap> _map;
+    private readonly Lazy<StatReading?> _statistics;
+    private readonly Lazy<StatReading?> _leaderStat;
     private readonly Lazy<ImmutableArray<FailingShards>> _failingShards;
     private readonly Lazy<ImmutableArray<IdcReserve>> _reserves;
 
     public DiskAnalysis(MemberAnalysis raft, HostAnalysis services)
     {
         (Raft, Services) = (raft, services);
-        LeaderStat = AddOmittedDisks(raft.Leader?.Reading);
-        Statistics = AddOmittedDisks(Snapshot.RecentStatistics);
+        _statistics = new(() => new DiskCounts(services).Update(Snapshot.RecentStatistics));
+        _leaderStat = new(() => new DiskCounts(services).Update(raft.Leader?.Reading));
         ReturnedBlobnodes =
         [
             .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(services.Hosts.UnusableBlobnodes),
@@ -53,11 +55,11 @@ public sealed class DiskAnalysis
 
     public ImmutableArray<FailingShards> FailingShards => _failingShards.Value;
 
-    /// <summary>The leader's /stat response; null without a leader.</summary>
-    public StatReading? LeaderStat { get; }
+    /// <summary>The leader's /stat response, with current disk counts; null without a leader.</summary>
+    public StatReading? LeaderStat => _leaderStat.Value;
 
-    /// <summary>The leader's /stat response, or that of the previous leader during an election.</summary>
-    public StatReading? Statistics { get; }
+    /// <summary>The same, or that of the previous leader during an election.</summary>
+    public StatReading? Statistics => _statistics.Value;
 
     /// <summary>The chunks that a repair can use in each IDC; empty until the disk list has been read.</summary>
     public ImmutableArray<IdcReserve> Reserves => _reserves.Value;
@@ -118,6 +120,18 @@ public sealed class DiskAnalysis
         return Math.Max(expired, CountOffline(idc));
     }
 
+    /// <summary>Counts the disks that are broken, being repaired, or measured as failed or hung.</summary>
+    public long? CountOutOfService(string type, IdcReading idc) =>
+        idc.Broken + idc.Repairing + FindFailedOrHung(type, idc).Count();
+
+    /// <summary>Counts the disks that accept writes. clustermgr also counts expired and hung disks as
+    /// available.</summary>
+    public long? CountUsable(string type, IdcReading idc)
+    {
+        var faulty = FindFailedOrHung(type, idc).Count(disk => !disk.Readonly && !DiskMap.IsOffline(disk));
+        return idc.Available - CountExpired(type, idc) is { } live ? Math.Max(0, live - faulty) : null;
+    }
+
     internal ImmutableDictionary<(string Type, string Idc), long> FindUnexplainedExpiry() =>
         DiskFacts
             .Idcs(Snapshot.LastStatistics)
@@ -167,35 +181,9 @@ public sealed class DiskAnalysis
         return Math.Min(idc.Available ?? 0, lost + disks);
     }
 
-    /// <summary>CubeFS v3.5.1 to v3.5.3 omit dropping, repaired and dropped disks from /stat until the member restarts.
-    /// Only these releases have both camel-case field names and readonly_space.</summary>
-    private StatReading? AddOmittedDisks(StatReading? stat) =>
-        stat is { Dialect: Dialect.CamelCase, Blobnodes: { Readonly: not null } blobnodes }
-        && !Snapshot.Disks.All.IsEmpty
-            ? stat with
-            {
-                Blobnodes = blobnodes with { Idcs = [.. blobnodes.Idcs.Select(AddOmittedDisks)] },
-            }
-            : stat;
-
-    private IdcReading AddOmittedDisks(IdcReading idc)
-    {
-        var dropping = CountOmitted(DiskState.Dropping, idc.Dropping);
-        var repaired = CountOmitted(DiskState.Repaired, idc.Repaired);
-        var dropped = CountOmitted(DiskState.Dropped, idc.Dropped);
-        return idc with
-        {
-            Total = idc.Total + dropping + repaired + dropped,
-            Readonly = idc.Readonly + dropping,
-            Dropping = idc.Dropping + dropping,
-            Repaired = idc.Repaired + repaired,
-            Dropped = idc.Dropped + dropped,
-        };
-
-        long CountOmitted(DiskState state, long? counted) =>
-            Math.Max(
-                0,
-                Snapshot.Disks.All.Count(disk => disk.State == state && disk.Disk.Idc == idc.Idc) - (counted ?? 0)
-            );
-    }
+    private IEnumerable<DiskReading> FindFailedOrHung(string type, IdcReading idc) =>
+        from found in Health.Unhealthy
+        where type == ServiceRecord.Blobnode && found.Disk.Idc == idc.Idc
+        where found.Health is DiskHealth.Failed or DiskHealth.Hung
+        select found.Disk;
 }

@@ -24,9 +24,6 @@ public static class DiskFacts
     public static IEnumerable<(string Type, IdcReading Idc)> Idcs(StatReading? leader) =>
         NodeTypes(leader).SelectMany(node => node.Space.Idcs, (node, idc) => (node.Type, idc));
 
-    /// <summary>Counts the disks that accept writes. clustermgr's available count includes expired disks.</summary>
-    public static long? Usable(IdcReading idc) => idc.Available - idc.Expired;
-
     /// <summary>Sums a disk count over all IDCs and both node types; null if any count is unknown.</summary>
     public static long? Sum(DiskAnalysis analysis, Func<string, IdcReading, long?> count)
     {
@@ -37,19 +34,13 @@ public static class DiskFacts
 
     public static IEnumerable<(string Type, string Idc, long Disks)> GetBroken(DiskAnalysis analysis) =>
         Idcs(analysis.Statistics)
-            .Select(row =>
-                (row.Type, row.Idc.Idc, Disks: Count(analysis.Snapshot, row.Type, row.Idc, DiskState.Broken) ?? 0)
-            )
+            .Select(row => (row.Type, row.Idc.Idc, Disks: row.Idc.Broken ?? 0))
             .Where(row => row.Disks > 0);
 
-    public static long? CountBroken(DiskAnalysis analysis) =>
-        Sum(analysis, (type, idc) => Count(analysis.Snapshot, type, idc, DiskState.Broken));
+    public static long? CountBroken(DiskAnalysis analysis) => Sum(analysis, (_, idc) => idc.Broken);
 
     /// <summary>Counts the disks that are failed, hung or being repaired.</summary>
-    public static long? CountOutOfService(DiskAnalysis analysis) =>
-        CountBroken(analysis)
-        + Sum(analysis, (type, idc) => Count(analysis.Snapshot, type, idc, DiskState.Repairing))
-        + analysis.Health.Unhealthy.Count(disk => disk.Health is DiskHealth.Failed or DiskHealth.Hung);
+    public static long? CountOutOfService(DiskAnalysis analysis) => Sum(analysis, analysis.CountOutOfService);
 
     /// <summary>Bytes of user data that the blobnodes can hold; null if the leader or code modes are unknown.</summary>
     public static long? GetCapacity(DiskAnalysis analysis) =>
@@ -92,17 +83,6 @@ public static class DiskFacts
             where record.IsUnderWay && record.Task == task
             let others = open.Count(host => host.Idc == record.Disk.Idc && host.Host != record.Disk.Host)
             select (record.Disk, Math.Max(0, others - (mode.HostsPerIdc - 1)));
-    }
-
-    /// <summary>Prefers the disk list, which is current; the leader's statistics lag by up to five minutes.</summary>
-    /// <param name="state">Broken or repairing.</param>
-    internal static long? Count(ClusterSnapshot snapshot, string type, IdcReading idc, DiskState state)
-    {
-        var listed = snapshot.Disks.All.Where(disk => disk.Disk.Idc == idc.Idc).ToList();
-        var isListed = snapshot.Disks.ReadAt is not null && snapshot.Disks.IsWhole(state) && listed.Count > 0;
-        return type == ServiceRecord.Blobnode && isListed ? listed.Count(disk => disk.State == state)
-            : state == DiskState.Broken ? idc.Broken
-            : idc.Repairing;
     }
 
     /// <summary>Whether the expired disks of an IDC reach paging.expired_percent of those in service.</summary>

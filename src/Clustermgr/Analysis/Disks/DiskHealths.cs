@@ -23,7 +23,10 @@ public sealed class DiskHealths
             from host in snapshot.Hosts.Suspects
             from disk in host.Probes.FailedDisks
             where !snapshot.Disks.HasLeftService(disk.Id)
-            select new UnhealthyDisk(new(disk.Id, host.Url, disk.Path, host.Idc, "", false), DiskHealth.Failed);
+            select new UnhealthyDisk(
+                new(disk.Id, host.Url, disk.Path, host.Idc, "", disk.IsReadonly),
+                DiskHealth.Failed
+            );
         var measured = (
             from entry in FindMeasured(DiskHealthRules.MayBeUnhealthy)
             where !IsStoredHang(entry.Io)

@@ -34,15 +34,9 @@ public static class ProgressFacts
         return (disks.Sum(disk => disk.Total), disks.Sum(disk => disk.Done));
     }
 
-    /// <summary>Volume units moved per minute; null until there is enough data.</summary>
-    public static double? GetJobsPerMinute(DiskAnalysis analysis, DiskProgress disk) =>
-        disk.Rate(analysis.Snapshot.At) * 60;
-
     /// <summary>The time until the disk is empty; null if unknown, stalled, or if the task is disabled.</summary>
     public static TimeSpan? EstimateRemaining(DiskAnalysis analysis, DiskProgress disk) =>
-        IsStalled(analysis, disk) || DescribeSwitch(analysis, disk) is not null
-            ? null
-            : disk.EstimateRemaining(analysis.Snapshot.At);
+        IsStalled(analysis, disk) || DescribeSwitch(analysis, disk) is not null ? null : disk.EstimateRemaining();
 
     /// <summary>Whether units remain, and the task has made no progress on any disk for
     /// <see cref="Thresholds.StalledAfter"/>.</summary>

@@ -54,31 +54,39 @@ internal static class HostCauses
         ];
     }
 
-    public static IEnumerable<Fault> FindIdcsWithoutProxy(ConditionAnalysis analysis) =>
-        analysis
-            .FindHolding(ConditionKind.ProxiesDown)
-            .Select(found =>
-            {
-                var proxies = analysis
-                    .Services.Hosts.Get(ServiceRecord.Proxy)
-                    .Where(proxy => proxy.Idc == found.Subject.Idc)
-                    .ToList();
-                return new Fault(
-                    proxies is [{ Liveness: Liveness.Hung or Liveness.NotAccepting }]
-                        ? Describe(proxies)
-                        : Messages.ProxiesDown(found.Subject.Idc),
-                    Revive(analysis, proxies)
-                )
-                {
-                    Idcs = [found.Subject.Idc],
-                    CanCause = condition =>
-                        condition.Subject.Task is "" or ServiceRecord.Proxy
-                        && (
-                            condition.Kind != ConditionKind.ConnectionsBlocked
-                            || !analysis.Services.Hosts.Get(Liveness.NotAccepting).Except(proxies).Any()
-                        ),
-                };
-            });
+    /// <summary>Each IDC is a fault, as it is a page, unless no proxy is left anywhere.</summary>
+    public static IEnumerable<Fault> FindIdcsWithoutProxy(ConditionAnalysis analysis)
+    {
+        ImmutableArray<string> idcs =
+        [
+            .. analysis.FindHolding(ConditionKind.ProxiesDown).Select(found => found.Subject.Idc),
+        ];
+        return idcs.Length > 1 && analysis.Services.AreAllProxiesDown
+            ? [OfProxies(analysis, idcs)]
+            : idcs.Select(idc => OfProxies(analysis, [idc]));
+    }
+
+    private static Fault OfProxies(ConditionAnalysis analysis, ImmutableArray<string> idcs)
+    {
+        var proxies = analysis
+            .Services.Hosts.Get(ServiceRecord.Proxy)
+            .Where(proxy => idcs.Contains(proxy.Idc))
+            .ToList();
+        var what =
+            proxies.TrueForAll(proxy => proxy.Liveness is Liveness.Hung or Liveness.NotAccepting) ? Describe(proxies)
+            : idcs is [var idc] ? Messages.ProxiesDown(idc)
+            : Messages.AllProxiesDown;
+        return new(what, Revive(analysis, proxies))
+        {
+            Idcs = idcs,
+            CanCause = condition =>
+                condition.Subject.Task is "" or ServiceRecord.Proxy
+                && (
+                    condition.Kind != ConditionKind.ConnectionsBlocked
+                    || !analysis.Services.Hosts.Get(Liveness.NotAccepting).Except(proxies).Any()
+                ),
+        };
+    }
 
     public static IEnumerable<Fault> FindOfflineServices(ConditionAnalysis analysis) =>
         analysis

@@ -161,10 +161,9 @@ public static class IncidentFinder
         if (impact >= Impact.ClientsSoon)
         {
             // Missing proxies always affect clients, even if an earlier cause was already blamed for their failures.
-            // Reads show that impact alone, and the measured share is the other cause's.
-            var ofProxies = analysis.Clients.Latest.Reads is { } reads ? reads with { FailedPercent = null } : null;
+            // The measured share is the other cause's.
             (impact, impactText) = explained.Exists(condition => condition.Kind == ConditionKind.ProxiesDown)
-                ? DescribeImpact(ofProxies, ofProxies)
+                ? DescribeImpact(ClientAnswers.FromProxies(analysis.Services), reads: null)
                 : (cause.Impact, cause.ImpactText);
         }
         return new(
@@ -270,12 +269,11 @@ public static class IncidentFinder
             ),
             _ when writes?.FailedPercent is { } percent => (Impact.SomeClients, Messages.WritesFail(percent)),
             _ when reads?.FailedPercent is { } percent => (Impact.SomeClients, Messages.ReadsFail(percent)),
-            (ClientCan.Sometimes, ClientCan.Sometimes) => (
+            (ClientCan.Sometimes, _) when writes is { Obstacle: WriteObstacle.Proxies, Where: [_, ..] idcs } => (
                 Impact.SomeClients,
-                writes!.Obstacle == WriteObstacle.Proxies
-                    ? Messages.NoClientIn(string.Join(", ", writes.Where))
-                    : Messages.SomeClientsCannotWriteOrRead
+                Messages.NoClientIn(string.Join(", ", idcs))
             ),
+            (ClientCan.Sometimes, ClientCan.Sometimes) => (Impact.SomeClients, Messages.SomeClientsCannotWriteOrRead),
             (ClientCan.Sometimes, _) => (Impact.SomeClients, Messages.SomeClientsCannotWrite),
             (_, ClientCan.Sometimes) => (Impact.SomeClients, Messages.SomeClientsCannotRead),
             _ when writes?.Obstacle is not null => (Impact.ClientsSoon, Messages.WritesAtRisk),

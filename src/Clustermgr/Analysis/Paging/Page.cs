@@ -63,6 +63,11 @@ public sealed record Page(
     [JsonIgnore]
     public bool IsOverruled { get; internal init; }
 
+    /// <summary>The newest title with the worst impact so far. The last titles of an outage describe its recovery, so
+    /// a page ends under this one.</summary>
+    [JsonIgnore]
+    public (Impact Impact, string Title)? Worst { get; internal init; }
+
     /// <summary>When the hold-down began; null before that.</summary>
     internal DateTimeOffset? GoneSince { get; init; }
 

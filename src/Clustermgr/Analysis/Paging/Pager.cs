@@ -5,7 +5,13 @@ using Clustermgr.Configuration;
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Opens a page when its fault has lasted, and resolves it when the fault has stayed away.</summary>
-internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident> incidents, PageList before)
+/// <param name="shown">The incidents of the status page, which keep a cause while clients recover from it.</param>
+internal sealed class Pager(
+    ConditionAnalysis analysis,
+    ImmutableArray<Incident> incidents,
+    ImmutableArray<Incident> shown,
+    PageList before
+)
 {
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
@@ -93,17 +99,29 @@ internal sealed class Pager(ConditionAnalysis analysis, ImmutableArray<Incident>
 
     private Page Describe(Page page, List<PageCandidate> seen)
     {
-        var (sentences, incident) = (seen[0].Sentences, seen[0].Incident?.Fault is null ? null : seen[0].Incident);
+        var (sentences, incident) = (seen[0].Sentences, FindWords(seen[0]));
         var firstSentence = sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject;
+        var title = Incident.Shorten(_sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.')));
+        var impact = incident?.Impact ?? Impact.None;
         return page with
         {
-            Title = Incident.Shorten(_sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.'))),
+            Title = title,
+            Worst = page.Worst?.Impact < impact ? page.Worst : (impact, title),
             Advice = incident?.Advise(sentences) ?? Incident.Join(sentences.Skip(1)),
             Cause = seen[0].Incident?.Cause,
             Remediation = incident?.Remediation ?? [],
             Conditions = [.. seen.SelectMany(candidate => candidate.Needs).Select(kind => kind.Name).Distinct()],
             Scope = seen.Min(candidate => candidate.Scope) ?? (_evidence.AreWritesClear ? null : page.Scope),
         };
+    }
+
+    /// <summary>Returns the incident that supplies the texts; null if no cause is known.</summary>
+    private Incident? FindWords(PageCandidate fault)
+    {
+        var found = fault.Incident?.Fault is null ? null : fault.Incident;
+        return fault.Key.IsAboutImpact && found?.Page is null
+            ? shown.FirstOrDefault(incident => incident is { FailsClients: true, Fault: not null }) ?? found
+            : found;
     }
 
     /// <summary>When a cause ends, the requests that it has failed are still in the newest reading. From the next round

@@ -42,21 +42,21 @@ public sealed record DiskProgress(
 
     /// <summary>Units moved per second over the last hour; null if there are too few observations. The rate decays
     /// while no unit moves.</summary>
-    public double? Rate(DateTimeOffset now)
+    public double? GetRate()
     {
         if (Marks.Length <= MinAdvances)
         {
             return null;
         }
         var (from, left) = Marks[0];
-        var observed = now - from;
+        var observed = ReadAt - from;
         return observed >= MinObservation ? (left - Left) / observed.TotalSeconds : null;
     }
 
     /// <summary>Estimates the time until the disk is empty; null if the rate is unknown or the disk is empty.</summary>
-    public TimeSpan? EstimateRemaining(DateTimeOffset now)
+    public TimeSpan? EstimateRemaining()
     {
-        if (IsDone || Rate(now) is not (> 0 and var rate))
+        if (IsDone || GetRate() is not (> 0 and var rate))
         {
             return null;
         }

@@ -25,5 +25,5 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
     internal DateTimeOffset? CreatedAt { get; init; }
 
     /// <summary>The host and port of the blobnode, without the scheme.</summary>
-    internal string HostName => Host.Split("://")[^1];
+    public string HostName => Host.Split("://")[^1];
 }

@@ -25,6 +25,9 @@ public sealed record DiskRecords
     /// <summary>When each disk was seen to fail, by ID; null if it was repaired before the exporter started.</summary>
     public ImmutableDictionary<ulong, DateTimeOffset?> FailedAt { get; private init; } = [];
 
+    /// <summary>Outlasts the lists, because even a stale list can be newer than the statistics in /stat.</summary>
+    public ImmutableDictionary<DiskState, ListedCounts> Counts { get; private init; } = [];
+
     /// <summary>The states whose lists were read completely at least once.</summary>
     private ImmutableHashSet<DiskState> OnceWhole { get; init; } = [];
 
@@ -140,8 +143,17 @@ public sealed record DiskRecords
                 select KeyValuePair.Create(disk.Disk.Id, isNew ? at : (DateTimeOffset?)null)
             ),
             OnceWhole = OnceWhole.Union(next.Lists.Keys.Where(next.IsWhole)),
+            Counts = Counts
+                .RemoveRange(next.Lists.Keys)
+                .AddRange(next.Lists.Keys.Where(next.IsWhole).ToDictionary(state => state, next.Count)),
         };
     }
+
+    private ListedCounts Count(DiskState state) =>
+        new(
+            Lists[state].ReadAt,
+            All.Where(disk => disk.State == state).CountBy(disk => disk.Disk.Idc).ToImmutableDictionary()
+        );
 
     /// <summary>Determines which repaired disks were replaced: a disk registered later at the same host and path is the
     /// replacement, whatever its state.</summary>

@@ -1,6 +1,8 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Client;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Services;
 using static ClustermgrExporter.Exposition.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Exposition.Families;
@@ -44,8 +46,9 @@ internal static class QuorumFamilies
             "clustermgr_cluster_quorum_margin",
             "Fault tolerance: how many more voters can fail before the quorum is lost.",
             "A voter counts if it answers and is not partitioned. A negative value means that the quorum is "
-                + $"lost. {AbsentWithoutMembers}",
-            analysis => analysis.Raft.QuorumMargin
+                + "lost. A sidecar that is cut off reports that too, so take the maximum of all sidecars. Absent "
+                + "until a leader has listed the voters, and while no member answers.",
+            analysis => analysis.Polled.Raft.QuorumMargin
         ),
         PerCluster(
             "clustermgr_cluster_leaders",
@@ -83,11 +86,11 @@ internal static class QuorumFamilies
             "1 if clients can write to the cluster, 0.5 if only some writes succeed, 0 if none do.",
             "The value comes from the canary and from the requests of real clients. If neither is "
                 + "configured, the value is inferred from the health of members and proxies. Absent while the "
-                + "exporter cannot tell, and if the exporter polls only one member.",
+                + "exporter cannot tell, as in a sidecar that knows no other member or has lost its network.",
             analysis =>
-                analysis.Snapshot.Settings.Sidecar
+                !SeesClients(analysis.Polled.Snapshot)
                     ? default
-                    : analysis.Clients.Latest.Writes?.Answer switch
+                    : analysis.Polled.Clients.Latest.Writes?.Answer switch
                     {
                         null => default(double?),
                         ClientCan.Yes => 1,
@@ -123,8 +126,16 @@ internal static class QuorumFamilies
             "1 if a majority of healthy, caught-up voters remains without the member.",
             "The value is 0 while no leader answers. Absent until a leader has listed the voters. Also "
                 + "absent if the result depends on the health of a voter that the exporter has never reached. The "
-                + "sidecar of a follower has this series only once it has found the other members.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.Raft.SafeToRestart),
+                + "sidecar of a follower has this series only once it has found the other members. A sidecar "
+                + "also has it for each member whose own sidecar does not answer.",
+            analysis =>
+                analysis
+                    .Snapshot.Members.Zip(analysis.Raft.SafeToRestart)
+                    .Concat(
+                        analysis
+                            .Whole.Snapshot.Members.Zip(analysis.Whole.Raft.SafeToRestart)
+                            .Where(member => analysis.StandsInFor(member.First))
+                    ),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),
     ];
@@ -133,5 +144,8 @@ internal static class QuorumFamilies
         "Absent until a leader has listed the voters. A sidecar has this series only while its own "
         + "member is the leader.";
 
-    private const string AbsentWithoutMembers = Absent + " Also absent while no member answers.";
+    /// <summary>A sidecar that reaches neither members nor blobnodes has lost its own network.</summary>
+    private static bool SeesClients(ClusterSnapshot snapshot) =>
+        !snapshot.Settings.Sidecar
+        && (!snapshot.IsCutOff || snapshot.Hosts.Reached.Any(place => place.Service == ServiceRecord.Blobnode));
 }

@@ -66,6 +66,27 @@ internal static class SchedulerFamilies
             (lines, analysis, disk) =>
                 lines.Add(SampleValue.Time(analysis.Snapshot.ToWallClock(disk.AdvancedAt)), $"{disk.Disk}", disk.Task)
         ),
+        Each(
+            "clustermgr_disk_migration_jobs_per_second",
+            "disk_id task",
+            "Units that leave this disk per second, not counting its time in the queue.",
+            $"{DiskSource} Also absent until units have moved for a minute.",
+            analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
+            (lines, disk) => lines.Add(disk.GetRate(), $"{disk.Disk}", disk.Task)
+        ),
+        Each(
+            "clustermgr_disk_migration_remaining_seconds",
+            "disk_id task",
+            "Estimated time until this disk is empty.",
+            $"{DiskSource} Also absent without a rate, and while the task is stalled or off.",
+            analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
+            (lines, analysis, disk) =>
+                lines.Add(
+                    ProgressFacts.EstimateRemaining(analysis.Storage, disk)?.TotalSeconds,
+                    $"{disk.Disk}",
+                    disk.Task
+                )
+        ),
         PerCluster(
             "clustermgr_scheduler_leader_up",
             "1 if the leading scheduler answers, 0 if only the other schedulers answer.",

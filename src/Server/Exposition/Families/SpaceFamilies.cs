@@ -15,7 +15,7 @@ internal static class SpaceFamilies
         Each(
             "clustermgr_space_capacity_bytes",
             "node_type",
-            "How much user data the disks can hold, after subtracting the space for parity.",
+            $"How much user data the disks can hold, after subtracting the space for parity. {CanBeOld}",
             "total_space. With EC6P6, half of the units are parity, so the capacity is half of the raw "
                 + "space. If several code modes are enabled, the exporter calculates with the mode that has the "
                 + "most units. clustermgr computes the writable space in the same way. Absent for blobnodes while "
@@ -63,11 +63,12 @@ internal static class SpaceFamilies
         Each(
             "clustermgr_disks",
             "node_type idc state",
-            "Disks by state. The states overlap: an expired disk also counts as available.",
-            "disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, dropping, dropped. "
-                + "To count the disks that send no heartbeat, use the state `silent`. The state `expired` can be "
-                + "too low, because a member forgets at a restart which disks had expired. So `silent` is the "
-                + $"larger of two numbers: the expired disks, and the disks of offline blobnodes. {Absent}",
+            "Disks by state. Expired, read-only and new disks, and those of shardnodes, can be five minutes old.",
+            "/disk/list, or else disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, "
+                + "dropping, dropped. The states overlap: an expired disk also counts as available. To count the "
+                + "disks that send no heartbeat, use the state `silent`, which follows the probes. The state "
+                + "`expired` is clustermgr's own count. It can be too low, because a member forgets at a restart "
+                + $"which disks had expired. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {
@@ -82,6 +83,16 @@ internal static class SpaceFamilies
                 lines.Add(idc.Dropping, type, idc.Idc, "dropping");
                 lines.Add(idc.Dropped, type, idc.Idc, "dropped");
             }
+        ),
+        Counted(
+            "clustermgr_disks_out_of_service",
+            "Disks that are broken, being repaired, or measured as failed or hung.",
+            storage => storage.CountOutOfService
+        ),
+        Counted(
+            "clustermgr_disks_usable",
+            "Disks that accept writes: available, and neither silent, failed nor hung.",
+            storage => storage.CountUsable
         ),
         Idc(
             "clustermgr_chunks",
@@ -116,6 +127,7 @@ internal static class SpaceFamilies
         ),
     ];
 
+    private const string CanBeOld = "Can be five minutes old.";
     private const string AbsentBlobnode = "Absent while no member answers as leader.";
     private const string Absent =
         "Absent while no member answers as leader. A cluster without shardnodes has no series for that " + "node_type.";
@@ -129,7 +141,7 @@ internal static class SpaceFamilies
         Each(
             name,
             "node_type",
-            help,
+            $"{help} {CanBeOld}",
             $"{notes} {Absent}",
             GetNodeTypes,
             (lines, node) => lines.Add(value(node.Space), node.Type)
@@ -144,10 +156,25 @@ internal static class SpaceFamilies
         Each(
             name,
             "node_type idc",
-            help,
+            $"{help} {CanBeOld}",
             notes,
             GetIdcs,
             (lines, row) => lines.Add(value(row.Idc), row.Type, row.Idc.Idc)
+        );
+
+    /// <summary>Any sidecar can be the first to page for a disk, so each one reports these counts.</summary>
+    private static FamilyRenderer<ClusterAnalysis> Counted(
+        string name,
+        string help,
+        Func<DiskAnalysis, Func<string, IdcReading, long?>> count
+    ) =>
+        Each(
+            name,
+            "node_type idc",
+            help,
+            $"From clustermgr_disks and the probes. Every sidecar has this series. {Absent}",
+            analysis => DiskFacts.Idcs(analysis.Whole.Storage.LeaderStat),
+            (lines, analysis, row) => lines.Add(count(analysis.Whole.Storage)(row.Type, row.Idc), row.Type, row.Idc.Idc)
         );
 
     private static IEnumerable<(string Type, IdcReading Idc)> GetIdcs(ClusterAnalysis analysis) =>

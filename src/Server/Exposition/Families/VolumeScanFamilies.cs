@@ -28,7 +28,7 @@ internal static class VolumeScanFamilies
                 + "a number. code_mode is `unknown` if the exporter has not read it. If the units cannot be "
                 + "listed, the values come from the last volume scan. Absent if there is no such scan either.",
             analysis =>
-                GetDegraded(analysis)
+                GetDegraded(analysis.Whole)
                     .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
                     .OrderBy(volumes => volumes.Key),
             (lines, volumes) =>
@@ -42,10 +42,21 @@ internal static class VolumeScanFamilies
                 + "for counting, the value is a worst-case estimate, and `kind` is `bound`. Absent while no volume "
                 + "has lost a unit, and while the risk is unknown.",
             analysis =>
-                analysis.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
+                analysis.Whole.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
                     ? [worst]
                     : Array.Empty<VolumeLoss>(),
             (lines, worst) => lines.Add(worst.Left, worst.IsWorstCase ? "bound" : "exact")
+        ),
+        PerCluster(
+            "clustermgr_intact_volume_units_left",
+            "Units that every volume can lose without losing data, while no volume has lost one.",
+            "The value is that of the weakest code mode. Absent while a volume has lost a unit, and while the risk "
+                + "is unknown.",
+            analysis =>
+                analysis.Whole.Volumes.Risk is { UnknownReason: null, Worst: null }
+                && analysis.Snapshot.CodeModes.AreAllKnown
+                    ? analysis.Snapshot.CodeModes.All.Min(mode => mode?.SurvivesLosses)
+                    : null
         ),
         Each(
             "clustermgr_volumes_tolerance",

@@ -5,6 +5,7 @@ using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Documents;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web.Html;
@@ -13,7 +14,7 @@ namespace ClustermgrExporter.Web.Html;
 /// expired disks share a bar, because together they are the available disks.</summary>
 internal static class DiskTables
 {
-    private sealed record StateBar(string State, Func<IdcReading, long?> Count, string Class);
+    private sealed record StateBar(string State, Func<IdcDocument, long?> Count, string Class);
 
     private static readonly StateBar[] OtherStates =
     [
@@ -89,24 +90,26 @@ internal static class DiskTables
         var title =
             known.Count > 0 ? UiMessages.NodesByIdc(type, known.Aggregate(Messages.List)) : UiMessages.ByIdc(type);
 
-        IdcReserve? FindReserve(IdcReading idc) =>
+        IdcReserve? FindReserve(IdcDocument idc) =>
             type == ServiceRecord.Blobnode ? analysis.FindReserve(idc.Idc) : null;
         return new IdcsTemplate
         {
             NodeType = type,
             Caption = title,
-            Rows = space.Idcs.Select(idc => (idc.Idc, Bars(idc), RenderAsText(idc, FindReserve(idc)))),
+            Rows = new NodeTypeDocument(analysis, type, space).Idcs.Select(idc =>
+                (idc.Idc, Bars(idc), RenderAsText(idc, FindReserve(idc)))
+            ),
         };
     }
 
-    private static Markup? Bars(IdcReading idc)
+    private static Markup? Bars(IdcDocument idc)
     {
         if (idc.Total is not ({ } total and > 0))
         {
             return null;
         }
         return Markup.Join([
-            DiskFacts.Usable(idc) is { } usable
+            idc.Usable is { } usable
                 ? Bar.Render("bar", (Share(usable), "data"), (Share(idc.Expired), "warn"))
                 : Bar.Render("bar", (Share(idc.Available), "data")),
             .. OtherStates
@@ -119,9 +122,9 @@ internal static class DiskTables
 
     /// <summary>Renders the legend of an IDC's disk bars. Unknown counts are shown, and zero counts are
     /// omitted.</summary>
-    private static Markup RenderAsText(IdcReading idc, IdcReserve? reserve)
+    private static Markup RenderAsText(IdcDocument idc, IdcReserve? reserve)
     {
-        var usable = DiskFacts.Usable(idc);
+        var usable = idc.Usable;
         var count = Tag.Plain("b", HtmlText.Count(usable ?? idc.Available));
         var state = Message.ForState(usable is null ? "available" : "usable");
         List<Markup> parts =

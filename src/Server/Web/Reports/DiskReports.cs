@@ -61,9 +61,7 @@ internal static class DiskReports
     }
 
     private static ReportCell Rate(ClusterAnalysis analysis, DiskProgress disk) =>
-        ReportCell.From(
-            ProgressFacts.GetJobsPerMinute(analysis.Storage, disk)?.ToString("0.#", CultureInfo.InvariantCulture)
-        );
+        ReportCell.From((disk.GetRate() * 60)?.ToString("0.#", CultureInfo.InvariantCulture));
 
     private static ReportCell Outlook(ClusterAnalysis analysis, DiskProgress disk) =>
         ReportCell.From(

@@ -131,6 +131,15 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
             RefreshInterval = TimeSpan.FromSeconds(10),
         };
 
+    public AlertIncident WithDefaultIntervals() =>
+        this with
+        {
+            SwitchesAreStatic = false,
+            StorageIsStatic = false,
+            HostsAreStatic = false,
+            DisksAreStatic = false,
+        };
+
     public AlertIncident WithVariantTickets() =>
         this with
         {

@@ -10,6 +10,9 @@ internal sealed class IncidentRun : IDisposable
     /// timestamps.</summary>
     public static readonly DateTimeOffset StartTime = DateTimeOffset.UnixEpoch;
 
+    /// <summary>Scrapes come this long after a poll starts, so that the members have responded.</summary>
+    public static readonly TimeSpan ScrapeOffset = TimeSpan.FromSeconds(2.5);
+
     /// <summary>Rules derive the scrape interval from how often this series is scraped.</summary>
     private const string Interval = "clustermgr_exporter_build_info{";
 
@@ -79,11 +82,10 @@ internal sealed class IncidentRun : IDisposable
         var interval = TimeSpan.FromSeconds(incident.StepSeconds);
         var input = new InputSeries(interval);
         var (worst, length, isCondensed) = (-1, incident.Length, incident.Condensed);
-        // Scrape 2.5 s after each poll starts, so that the members have responded.
-        run.RunTo(TimeSpan.FromSeconds(2.5));
+        run.RunTo(ScrapeOffset);
         for (var at = TimeSpan.Zero; at <= length; at += interval)
         {
-            run.RunTo(at + TimeSpan.FromSeconds(2.5));
+            run.RunTo(at + ScrapeOffset);
             if (run.Watchers is [{ Analysis: { } analysis }, ..])
             {
                 watch?.Invoke(at, analysis);

@@ -65,6 +65,9 @@ internal sealed class SimulatedExporter
     /// <summary>Whether the exporter has the series of tickets, which makes a simulation slower.</summary>
     public bool DecidesTickets { get; init; }
 
+    /// <summary>The metrics that a scrape returns. Default: those that the rules read.</summary>
+    public HashSet<string> Metrics { get; set; } = ReadMetrics;
+
     public string? StorageProblem { get; set; }
 
     /// <summary>The expiry of the exporter's own TLS certificate, or null if it does not use TLS.</summary>
@@ -197,7 +200,7 @@ internal sealed class SimulatedExporter
 
     /// <summary>Adds the instance label to a series. Returns null if no rule reads the metric.</summary>
     private string? NameSeries(string series) =>
-        !ReadMetrics.Contains(series.Split('{')[0]) ? null
+        !Metrics.Contains(series.Split('{')[0]) ? null
         : series[^1] == '}' ? $"{series[..^1]},instance=\"{_instance}\"}}"
         : $"{series}{{instance=\"{_instance}\"}}";
 

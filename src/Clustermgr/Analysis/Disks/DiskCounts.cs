@@ -1,0 +1,99 @@
+using Clustermgr.Analysis.Hosts;
+using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Stat;
+
+namespace Clustermgr.Analysis.Disks;
+
+/// <summary>Brings the disk counts of /stat up to date. A member recounts its disks only every five minutes, but its
+/// lists of disks are current.</summary>
+internal sealed class DiskCounts(HostAnalysis services)
+{
+    private ClusterSnapshot Snapshot => services.Snapshot;
+
+    public StatReading? Update(StatReading? stat)
+    {
+        if (stat?.Blobnodes is not { } space)
+        {
+            return stat;
+        }
+
+        // CubeFS v3.5.1 to v3.5.3 omit dropping, repaired and dropped disks from /stat until the member restarts.
+        // Only these releases have both camel-case field names and readonly_space.
+        var omitsDisks = stat.Dialect == Dialect.CamelCase && space.Readonly is not null;
+        return stat with { Blobnodes = space with { Idcs = [.. space.Idcs.Select(idc => Update(idc, omitsDisks))] } };
+    }
+
+    private IdcReading Update(IdcReading counted, bool omitsDisks)
+    {
+        var listed = counted with
+        {
+            Broken = CountListed(counted.Idc, DiskState.Broken) ?? counted.Broken,
+            Repairing = CountListed(counted.Idc, DiskState.Repairing) ?? counted.Repairing,
+            Repaired = CountListed(counted.Idc, DiskState.Repaired) ?? counted.Repaired,
+            Dropping = CountListed(counted.Idc, DiskState.Dropping) ?? counted.Dropping,
+            Dropped = CountListed(counted.Idc, DiskState.Dropped) ?? counted.Dropped,
+        };
+        // No disk returns to service, so the statistics are the newer source if they lack more disks.
+        if (listed == counted || CountLeft(listed) < CountLeft(counted))
+        {
+            return counted;
+        }
+
+        listed = CountNormal(listed) ?? EstimateNormal(listed, counted, omitsDisks);
+        return listed with { Expired = CountExpired(listed, counted) };
+    }
+
+    private long? CountListed(string idc, DiskState state) =>
+        Snapshot.Disks.Counts.GetValueOrDefault(state) is { } list
+        && Snapshot.LastStatisticsAt - list.ReadAt < Thresholds.StatisticsRefreshDelay
+            ? list.ByIdc.GetValueOrDefault(idc)
+            : null;
+
+    /// <summary>Null until the normal disks have been listed.</summary>
+    private IdcReading? CountNormal(IdcReading listed)
+    {
+        if (Snapshot.HostChunks is not { } normal || !normal.Knows(listed.Idc))
+        {
+            return null;
+        }
+
+        var hosts = normal.Hosts.Values.Where(host => host.Idc == listed.Idc).ToList();
+        var (all, writable) = (hosts.Sum(host => host.Listed.Length), hosts.Sum(host => host.Disks));
+        return listed with { Total = all + CountLeft(listed), Available = writable, Readonly = all - writable };
+    }
+
+    /// <summary>Assumes that each disk that the statistics have yet to notice was writable.</summary>
+    private static IdcReading EstimateNormal(IdcReading listed, IdcReading counted, bool omitsDisks)
+    {
+        var unnoticed = omitsDisks
+            ? listed.Broken + listed.Repairing - counted.Broken - counted.Repairing
+            : CountLeft(listed) - CountLeft(counted);
+        var left = Math.Min(Math.Max(0, unnoticed ?? 0), counted.Available ?? 0);
+        var omittedDrops = omitsDisks ? Math.Max(0, listed.Dropping - counted.Dropping ?? 0) : 0;
+        return listed with
+        {
+            Total = counted.Total - CountLeft(counted) - left + omittedDrops + CountLeft(listed),
+            Available = counted.Available - left,
+            Readonly = counted.Readonly + omittedDrops,
+        };
+    }
+
+    /// <summary>Only an available disk can be expired. A disk that has left since the statistics were computed is taken
+    /// to be one of the expired ones, unless failed hosts still explain them all.</summary>
+    private long? CountExpired(IdcReading listed, IdcReading counted)
+    {
+        if (counted.Expired is not { } expired || counted.Available - listed.Available is not (> 0 and var left))
+        {
+            return counted.Expired;
+        }
+
+        var offline = services
+            .Hosts.UnusableBlobnodes.Select(url => Snapshot.HostChunks?.Hosts.GetValueOrDefault(url))
+            .Sum(host => host?.Idc == listed.Idc ? host.Disks : 0);
+        return Math.Max(expired - left, Math.Min(expired, offline));
+    }
+
+    /// <summary>Counts the disks that have left service.</summary>
+    private static long? CountLeft(IdcReading idc) => idc.Broken + idc.Repairing + idc.Repaired + idc.Dropped;
+}

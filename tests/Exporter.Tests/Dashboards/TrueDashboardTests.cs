@@ -1,0 +1,74 @@
+namespace ClustermgrExporter.Tests.Dashboards;
+
+/// <summary>Plays an incident for each kind of page, and compares the results of the shipped queries with the
+/// simulator's state. Members refresh their statistics every 300 s, as at a real site.</summary>
+public sealed class TrueDashboardTests
+{
+    private static readonly DashboardIncident[] Incidents =
+    [
+        new("disk-fails", PageKind.DiskBroken, "io 5 failing", 7, "repair normal", "jobs=12"),
+        new("proxies-die", PageKind.AllClientsFail, "service PROXY off", 6, "service PROXY on"),
+        new("quorum-lost", PageKind.QuorumDown, "kill 2 3", 7, "start 2 3"),
+        new("leader-cut-off", PageKind.MemberFault, "isolate 1", 11, "heal 1"),
+        new("follower-cut-off", PageKind.MemberFault, "isolate 2", 11, "heal 2", "access"),
+        new("hosts-of-members-lost", PageKind.QuorumDown, "vanish 2 3", 7, "start 2 3"),
+        new("disks-queue", PageKind.DiskBroken, "disk 5 broken, disk 7 broken", 14, "repair normal", "jobs=14"),
+        new("disk-hangs", PageKind.DiskHung, "io 5 hung", 7, "disk 5 broken"),
+        new("proxy-dies", PageKind.SomeClientsFail, "service PROXY off z1", 6, "service PROXY on z1"),
+        new("writes-fail", PageKind.SomeClientsFail, "failures 40", 7, "failures 0", "access"),
+        new("idc-dies", PageKind.HostsDown, "host z2 off", 11, "host z2 on", "access"),
+        new(
+            "parity-lost",
+            PageKind.DataAtRisk,
+            "repair stalled, volume 6 broken",
+            10,
+            "repair normal",
+            "access jobs=1"
+        ),
+        new("disks-full", PageKind.OutOfSpace, "use idc 1", 12, "use idc 0.3"),
+        new(
+            "repair-off",
+            PageKind.RepairBlocked,
+            "switch disk_repair Enable, disk 5 broken",
+            20,
+            "switch disk_repair true"
+        ),
+        new(
+            "scheduler-dies",
+            PageKind.RepairBlocked,
+            "service SCHEDULER off z0, disk 5 broken",
+            8,
+            "service SCHEDULER on z0"
+        ),
+        new("secret-rejected", PageKind.MonitoringBlind, "fault all auth", 7, "fault all none"),
+    ];
+
+    public static TheoryData<string, string> Cases =>
+        [
+            .. from incident in Incidents.Take(Sweep.Choose(3, Incidents.Length))
+            where Regex.IsMatch(incident.Name, Environment.GetEnvironmentVariable("INCIDENT") ?? "")
+            from layout in Sweep.Choose<string[]>(["Sidecars"], ["Central", "Twice", "Sidecars"])
+            select (incident.Name, layout),
+        ];
+
+    [Theory, MemberData(nameof(Cases))]
+    public async Task PanelsAreTrueBeforeDuringAndAfterAnIncident(string name, string layout)
+    {
+        var run = new DashboardRun(Incidents.Single(one => one.Name == name), Enum.Parse<ExporterPlacement>(layout));
+
+        var mistakes = await run.FindMistakesAsync(TestContext.Current.CancellationToken);
+
+        Assert.True(mistakes.Count == 0, string.Join('\n', mistakes));
+    }
+
+    [Fact]
+    public void EachKindOfPageHasAnIncident() =>
+        Assert.Empty(Enum.GetValues<PageKind>().Except(Incidents.Select(incident => incident.Page)));
+
+    [Fact]
+    public void EachQueryHasATrueValue() =>
+        Assert.Equal(
+            ShippedQueries.ByName.Keys.Order(),
+            TruePanel.All.SelectMany(panel => panel.Queries).Concat(DashboardRun.QueriesOfAlerts).Order()
+        );
+}

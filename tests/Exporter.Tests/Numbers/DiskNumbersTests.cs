@@ -1,0 +1,83 @@
+using ClustermgrSimulator.Storage;
+
+namespace ClustermgrExporter.Tests.Numbers;
+
+/// <summary>The numbers about disks while the statistics of v3.5.3 are up to five minutes old.</summary>
+public sealed class DiskNumbersTests : SimulatedPolling
+{
+    private static readonly SimulatorOptions Release = new() { Version = ServerVersion.V35, FirstLeader = 1 };
+
+    private IdcReading FirstIdc => Analysis.Storage.LeaderStat!.Blobnodes!.Idcs[0];
+
+    [Fact]
+    public void RepairsDoNotChangeTheTotalOfAnIdc()
+    {
+        using var run = new MeasuredRun(
+            "70 disk 4 broken; 100 disk 4 repaired; 200 disk 7 broken; 420 disk 7 repaired",
+            Release
+        );
+
+        Assert.Empty(new NumberJudge(run.PlayUntil(600)).FindMistakes());
+    }
+
+    [Fact]
+    public void ALostQuorumDoesNotReviveARepairedDisk()
+    {
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1) });
+        Play("disk 4 broken", 0);
+        RefreshStatistics();
+        Play("disk 4 repaired", 120);
+
+        Play("kill 2 3", 240);
+
+        Assert.Equal(["quorum_lost"], Analysis.Incidents.Select(incident => incident.Cause));
+    }
+
+    [Fact]
+    public void ADiskOfADeadHostIsNoLongerExpiredOnceItIsMarkedBroken()
+    {
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1) });
+        Play("host 1 off", 120);
+        RefreshStatistics();
+
+        Play("disk 1 broken", 65);
+
+        Assert.Equal((15, 14, 2, 1), (FirstIdc.Total, FirstIdc.Available, FirstIdc.Expired, FirstIdc.Broken));
+    }
+
+    [Fact]
+    public void AReadOnlyDiskIsCountedAsSoonAsTheStatisticsHaveIt()
+    {
+        Start(Release);
+        Play("disk 1 readonly", 0);
+
+        RefreshStatistics();
+
+        Assert.Equal((15, 14, 1), (FirstIdc.Total, FirstIdc.Available, FirstIdc.Readonly));
+    }
+
+    [Fact]
+    public void AUnitThatIsRepairedOntoABrokenDiskCountsAsLost()
+    {
+        Start(
+            Release with
+            {
+                SchedulersRun = true,
+                Timings = new() { RepairJob = TimeSpan.FromSeconds(100) },
+            }
+        );
+        Play("disk 4 broken", 110);
+        var job = Cluster.State.Scheduler.Jobs.Single().Prepared!;
+
+        Play($"disk {job.To.Id} broken", 150);
+
+        Assert.Equal(SimulatedDiskStatus.Broken, Assert.Single(job.Volume.Units, disk => disk == job.To).Status);
+        Assert.Equal(TrueSeries.CountMissing(Cluster.State).Sum(), Risk.Losses.Sum(loss => loss.Lost * loss.Volumes));
+    }
+
+    private void RefreshStatistics()
+    {
+        Cluster.Update(() => Cluster.State.Raft.Members.ForEach(Cluster.State.Refresh));
+        Polled.Run(10);
+    }
+}
