@@ -25,5 +25,6 @@ play_copy() {
 }
 
 check "build" "${short_lived[@]}" dotnet build tests/Exporter.Tests -c Release -v quiet || finish
-check "incidents that nobody wrote down" play_copy
+check "incidents that nobody wrote down" play_copy ||
+  failures+=("Each failure above names its seed. To replay one: EXPLORE=SEED tests/explore.sh")
 finish

@@ -16,13 +16,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        script: ${{ fromJSON(github.event_name == 'schedule' && '["sweeps"]' || '["run-all", "smoke"]') }}
+        script: ${{ fromJSON(github.event_name == 'schedule' && '["sweeps.sh", "explore.sh 0.5"]' || '["run-all.sh", "smoke.sh"]') }}
     runs-on: ubuntu-latest
     # The scripts install Debian's packages. Ubuntu has Chromium only as a snap.
     container:
       image: debian:12
       options: --init
-    timeout-minutes: ${{ matrix.script == 'sweeps' && 180 || 40 }}
+    timeout-minutes: ${{ github.event_name == 'schedule' && 180 || 40 }}
     steps:
       - name: Install what the checkout and the SDK need
         run: |
@@ -33,4 +33,4 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
-      - run: tests/${{ matrix.script }}.sh
+      - run: tests/${{ matrix.script }}

@@ -459,6 +459,12 @@
     labels: { severity: ticket }
     annotations: *condition
 
+  # The exporter has already watched the outages for 22 minutes.
+  - alert: ClustermgrProcessKeepsFailing
+    expr: cluster:clustermgr_condition:best{condition="process_keeps_failing"} == 1
+    labels: { severity: ticket }
+    annotations: *condition
+
   - alert: ClustermgrSlowProcess
     expr: last_over_time(cluster:clustermgr_condition:best{condition="slow_process"}[1m]) == 1
     for: 5m

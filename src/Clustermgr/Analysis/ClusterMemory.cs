@@ -32,6 +32,8 @@ public sealed record ClusterMemory
     /// <summary>Since when the members' responses show that clients are rejected, or are about to be.</summary>
     public DateTimeOffset? RejectingSince { get; init; }
 
+    public ImmutableDictionary<ProcessKey, OutageSeries> Outages { get; init; } = [];
+
     public PageList Paging { get; init; } = PageList.None;
 
     /// <summary>A one-off check cannot wait, and takes each fault as lasting.</summary>

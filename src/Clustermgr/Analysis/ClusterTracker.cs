@@ -42,6 +42,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             TotalRequests = last.Clients.Requests.Total,
             IsAnyVolumeUnreadable = last.Volumes.Risk.Worst?.Left < 0,
             Paging = last.Paging,
+            Outages = last.Diagnosis.Outages,
             RejectingSince = last.Clients.RejectingSince,
             Conditions = last.Diagnosis.Conditions.IsEmpty
                 ? last.Memory.Conditions

@@ -33,7 +33,7 @@ public sealed class DiskIoCollector(
         select host.Url;
 
     /// <summary>Reads the blobnodes that are due. A busy disk has operations in flight in most samples, so a host is
-    /// read early only after a second sample without progress, or while clients fail.</summary>
+    /// read early only after a second sample without progress, after a hang, or while clients fail.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var areWritesFailing =
@@ -48,7 +48,12 @@ public sealed class DiskIoCollector(
             .OrderBy(GetLastAttempt)
             .Take((int)perRound);
         await ReadAsync(
-            [.. RespondingHosts.Where(host => FindStalls(host).Any(found => found.Stall.Samples >= 2)).Union(regular)],
+            [
+                .. RespondingHosts
+                    .Where(host => FindStalls(host).Any(found => found.Stall.Samples >= 2))
+                    .Union(regular)
+                    .Union(RespondingHosts.Intersect(state.Analysis.Memory.Paging.HostsOfEndedHangs)),
+            ],
             ct
         );
         return true;

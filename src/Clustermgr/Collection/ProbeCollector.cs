@@ -3,6 +3,7 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Services;
 using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;
@@ -40,6 +41,10 @@ public sealed class ProbeCollector(
     private double _credit;
     private int _blobnodes;
     private bool _isCounted;
+
+    /// <summary>10 s by default. It applies where short outages matter: to proxies, without which writes fail at once,
+    /// and to a process that was down a few minutes ago.</summary>
+    private TimeSpan ShortInterval => config.SchedulerInterval / 3;
 
     /// <param name="ct">Must be the same in every call. Cancelling it releases the cluster's share of the
     /// budget.</param>
@@ -116,20 +121,30 @@ public sealed class ProbeCollector(
         var elapsed = now - _lastRound ?? config.ProbeInterval;
         (_lastRound, _credit) = (now, Math.Min(_blobnodes + 1, _credit + (_blobnodes * (elapsed / interval))));
         var analysis = state.Analysis;
-        var due = hosts.FindAll(host =>
-            IsSuspect(host)
-                ? now - host.Probes.Since < SettledAfter
-                    || !analysis.Services.Hosts.GetLiveness(host).IsUnavailable
-                    || IsOlder(host, SettledInterval)
-                : !host.IsBlobnode && IsOlder(host, config.SchedulerInterval)
+        // Proxies are probed together, so that an outage of all is not first taken for one of some.
+        var areProxiesDue = hosts.Exists(host =>
+            host.Service == ServiceRecord.Proxy
+            && (IsSuspect(host) ? now - host.Probes.Since < ShortInterval : IsOlder(host, ShortInterval))
         );
+        var due = hosts.FindAll(IsDue);
         var inTurn = hosts
-            .Where(host => host.IsBlobnode && !IsSuspect(host) && IsOlder(host, config.ProbeInterval))
+            .Where(host => host.IsBlobnode && !IsSuspect(host) && !IsDue(host) && IsOlder(host, config.ProbeInterval))
             .OrderBy(host => _probedAt.GetValueOrDefault(host.Url))
             .Take((int)_credit)
             .ToList();
         _credit -= inTurn.Count;
         return [.. due, .. inTurn];
+
+        bool IsDue(HostRecord host) =>
+            host switch
+            {
+                _ when IsSuspect(host) => now - host.Probes.Since < SettledAfter
+                    || !analysis.Services.Hosts.GetLiveness(host).IsUnavailable
+                    || IsOlder(host, SettledInterval),
+                { Service: ServiceRecord.Proxy } => areProxiesDue,
+                _ when analysis.Memory.Outages.ContainsKey(new(host.Service, host.Url)) => IsOlder(host, ShortInterval),
+                _ => !host.IsBlobnode && IsOlder(host, config.SchedulerInterval),
+            };
 
         bool IsOlder(HostRecord host, TimeSpan age) =>
             host.Probes.Last is null || now - _probedAt.GetValueOrDefault(host.Url) >= age - Slack;

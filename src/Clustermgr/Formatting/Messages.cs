@@ -177,6 +177,8 @@ public static class Messages
 
     public static Message IdcExpired(string idcs) => Of($"all blobnodes in {idcs} are down");
 
+    public static Message KeepsFailing(string name) => Of($"{name} keeps failing");
+
     public static Message AllProxiesDown => Of($"all proxies are down");
 
     public static Message ProxiesDown(string idc) => Of($"all proxies in {idc} are down");
@@ -356,6 +358,9 @@ public static class Messages
 
     public static Message MountDisks(Message paths) =>
         Of($"Check the device at {paths}; only if it works, mount it and restart the blobnode.");
+
+    public static Message ReadCrashLog(Message names) =>
+        Of($"Read the log of {names}: the process keeps failing, and comes back by itself.");
 
     public static Message CheckLog(Message names) =>
         Of($"Check the log of {names}; if it is listening, a firewall rejects connections.");

@@ -27,4 +27,7 @@ public readonly record struct RequestCount(long Succeeded, long Failed)
                 responses.Status >= 500 ? responses.Count : 0
             )
         );
+
+    /// <summary>Whether one sample shows a fault. One failure among many requests may be a background error.</summary>
+    public bool ShowsFault(double share) => FailedShare >= share && (Failed > 1 || All < MinFailures);
 }

@@ -125,7 +125,8 @@ internal sealed class VolumeSet
         var idcs = inventory.Blobnodes.Select(host => host.Idc).Distinct().ToList();
         var places = inventory
             .Disks.Where(disk =>
-                disk is { Status: SimulatedDiskStatus.Normal, Readonly: false, FreeChunks: > 0 } && !expired(disk)
+                disk is { Status: SimulatedDiskStatus.Normal, Readonly: false, FreeChunks: > 0, Host.SilentSince: null }
+                && !expired(disk)
             )
             .OrderByDescending(disk => disk.FreeChunks)
             .GroupBy(disk => disk.Host.Idc)

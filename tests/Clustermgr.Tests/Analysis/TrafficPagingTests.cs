@@ -119,13 +119,9 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
             .Range(0, 21)
             .Select(seed => new TrafficTrace(seed, TrafficKind.Outage, 1 / 60.0, 0, 3600) { End = 3600 });
 
-        Assert.InRange(
-            GetMedian(
-                traces.ToList().ConvertAll(trace => Assert.Single(Sweep.Choose(Judge, PlayWrites)(trace)).Opened)
-            ),
-            10 * 60,
-            20 * 60
-        );
+        var opened = traces.Select(trace => Assert.Single(Sweep.Choose(Judge, PlayWrites)(trace)).Opened).ToList();
+        Assert.InRange(GetMedian(opened), 10 * 60, 20 * 60);
+        Assert.InRange(opened.Max(), 0, 20 * 60);
     }
 
     private static int GetMedian(List<int> values) => values.Order().ElementAt(values.Count / 2);

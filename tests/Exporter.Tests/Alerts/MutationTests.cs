@@ -92,6 +92,8 @@ public sealed class MutationTests(ITestOutputHelper output)
             .SelectMany(Mutant.Of)
             .DistinctBy(mutant => $"{mutant}")
             .ToList();
+        Assert.All(only ?? [], name => Assert.Contains(Rules.Shipped.All, rule => rule.Name == name));
+        Assert.NotEmpty(mutants);
         var undetected = new ConcurrentDictionary<Faulty, bool>(
             mutants.Select(mutant => KeyValuePair.Create(new Faulty(mutant), true))
         );
@@ -120,7 +122,7 @@ public sealed class MutationTests(ITestOutputHelper output)
         left.ForEach(output.WriteLine);
 
         Assert.True(mutants.Count > 200 || only is not null, "too few faults: the patterns no longer match the rules");
-        Assert.True(only is not null || mutants.Count - left.Count >= MinDetected * mutants.Count, "see the output");
+        Assert.True(mutants.Count - left.Count >= MinDetected * mutants.Count, "see the output");
 
         void RemoveDetected(InputSeries input, AlertTimeline right, IEnumerable<Faulty> faults)
         {

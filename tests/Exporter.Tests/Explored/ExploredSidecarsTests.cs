@@ -18,11 +18,12 @@ public sealed class ExploredSidecarsTests
         Assert.True(site.Alerts.TrueForAll(alert => alert.Name != "HostsDown"), $"{site}");
     }
 
-    /// <summary>A sidecar without a vote sends in doubt, so a tenth of the incidents may have a false page.</summary>
+    /// <summary>A sidecar without a vote sends in doubt, so 5% of the incidents may have a false page. The share
+    /// scatters in a run of fewer than 200, which may have twice as many.</summary>
     [Fact, Trait("Run", "release"), Trait("Seeds", "EXPLORE")]
     public void NoPageIsLostAndFewAreFalseOrRepeated()
     {
-        var seeds = ExploredTests.SelectSeeds(Environment.GetEnvironmentVariable("EXPLORE") ?? "1-30");
+        var seeds = ExploredTests.SelectSeeds(Environment.GetEnvironmentVariable("EXPLORE") ?? "1-30,6224");
         ConcurrentBag<(bool IsLost, string? Mistake)> results = [];
 
         Parallel.ForEach(
@@ -47,6 +48,7 @@ public sealed class ExploredSidecarsTests
             $"{results.Count} incidents played with failing sidecars: {lostPages} with a lost page, "
                 + $"{mistakes.Count - lostPages} with a false or repeated one"
         );
-        Assert.True(lostPages == 0 && mistakes.Count <= results.Count / 10, string.Join('\n', mistakes));
+        var allowed = results.Count / (results.Count < 200 ? 10 : 20);
+        Assert.True(lostPages == 0 && mistakes.Count <= allowed, string.Join('\n', mistakes));
     }
 }

@@ -16,6 +16,7 @@ internal sealed class SidecarSite : IDisposable
     private readonly SimulatedCluster _cluster;
     private readonly PretendedAlertmanager _alertmanager;
     private readonly Dictionary<int, (ExploredExporter Sidecar, PlainSender Plain)> _running = [];
+    private readonly Dictionary<int, PlainSender> _plainSenders = [];
     private readonly Dictionary<int, string> _networkFaults = [];
     private readonly Dictionary<int, SidecarReport?> _oldReports = [];
     private readonly Dictionary<int, TimeSpan> _clockErrors = [];
@@ -229,7 +230,9 @@ internal sealed class SidecarSite : IDisposable
             _alertmanager,
             network: (Connect, () => _alertmanager.Connect(Answer))
         );
-        _running.Add(node, (sidecar, new(sidecar.Analysis.Memory)));
+        _plainSenders.TryAdd(node, new());
+        _plainSenders[node].Restart();
+        _running.Add(node, (sidecar, _plainSenders[node]));
 
         HttpStatusCode? Answer() =>
             ReachesAlertmanager(node)
@@ -284,7 +287,7 @@ internal sealed class SidecarSite : IDisposable
         if (_now % 10 == 9 && (plain is null || (ReachesAlertmanager(node) && FindFailure(_now / 10) is null)))
         {
             PlainPages.TryAdd(node, []);
-            var open = (plain?.Pages.Open ?? []).DistinctBy(page => (page.Key.Kind, page.Key.Subject));
+            var open = (plain?.Pages ?? []).DistinctBy(page => (page.Key.Kind, page.Key.Subject));
             Notified.Update(PlainPages[node], open.ToDictionary(GetLabels, page => page.Title), _now);
         }
 

@@ -93,7 +93,7 @@ internal static class ClientAnswers
             Answer =
                 requests.AreAllDead ? ClientCan.No
                 : verdict.Fails ? verdict.Answer!.Value
-                : known.Answer == ClientCan.No ? ClientCan.No
+                : known.Answer == ClientCan.No && verdict.Answer != ClientCan.Yes ? ClientCan.No
                 : ClientCan.Sometimes,
             Failing = [.. errors],
             FailedPercent =

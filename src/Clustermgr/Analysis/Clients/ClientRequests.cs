@@ -231,10 +231,7 @@ public sealed class ClientRequests
         var others = (
             from own in access.Window.Samples
             join all in Window.Samples on own.At equals all.At
-            select (
-                HasFailed: kind(own.Traffic).FailedShare >= share,
-                Count: kind(all.Traffic).Since(kind(own.Traffic))
-            )
+            select (HasFailed: kind(own.Traffic).ShowsFault(share), Count: kind(all.Traffic).Since(kind(own.Traffic)))
         )
             .ToList()
             .FindAll(sample => sample.Count.All > 0);

@@ -16,6 +16,7 @@ public sealed class ConditionAnalysis
     {
         (Volumes, Clients) = (volumes, clients);
         var all = whole ?? this;
+        Outages = whole?.Outages ?? CrashLoops.Advance(clients);
         Conditions = !CanDecide
             ? []
             :
@@ -26,6 +27,7 @@ public sealed class ConditionAnalysis
                 .. ClientConditions.FindCanaries(all.Clients),
                 .. VolumeConditions.Find(all.Clients, all.Volumes),
                 .. HostConditions.Find(all.Services),
+                .. CrashLoops.Find(Outages.Values),
                 .. DiskHealthConditions.Find(all.Storage),
                 .. DiskConditions.Find(all.Storage),
                 .. TaskConditions.Find(all.Storage),
@@ -46,6 +48,9 @@ public sealed class ConditionAnalysis
     public ClusterSnapshot Snapshot => Raft.Snapshot;
 
     public ClusterMemory Memory => Raft.Memory;
+
+    /// <summary>The processes that are down, or were within the last minutes.</summary>
+    public ImmutableDictionary<ProcessKey, OutageSeries> Outages { get; }
 
     /// <summary>Empty until <see cref="CanDecide"/> is true; the rules keep the last values for a minute.</summary>
     public ImmutableArray<Condition> Conditions { get; }

@@ -85,6 +85,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind ProxiesDown = new(Scope.Idc);
     public static readonly ConditionKind ServiceOffline = new(Scope.Service);
     public static readonly ConditionKind BlobnodeDown = new(Scope.Host);
+    public static readonly ConditionKind ProcessKeepsFailing = new(Scope.Host, Role.Informational);
     public static readonly ConditionKind SlowProcess = new(Scope.Task);
     public static readonly ConditionKind ConnectionsBlocked = new(Scope.Cluster);
     public static readonly ConditionKind StaleData = new(Scope.Task, Role.Informational);

@@ -122,6 +122,7 @@ public sealed record Incident(
             title,
             Also is null ? Risk?.ToString() : $"Also, {Also}.",
             .. Instructions.Where(step => !step.CanWait).Select(step => $"{step}"),
+            Also is null ? null : Risk?.ToString(),
         ];
         var head = Join([.. lead.OfType<string>()], MaxDescription - never.Sum(sentence => $" {sentence}".Length));
         return Join([head, .. never, .. details.Where(IsNew)]);

@@ -145,6 +145,7 @@ public static class IncidentFinder
         (ClientAnswer? Writes, ClientAnswer? Reads)? blamed
     )
     {
+        fault = CrashLoopAdvice.Apply(analysis, cause, fault, failsClients: blamed is not null);
         var clients = blamed ?? default;
         var (impact, impactText) = DescribeImpact(clients.Writes, clients.Reads);
         if (

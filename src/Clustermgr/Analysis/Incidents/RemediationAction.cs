@@ -64,7 +64,7 @@ public enum RemediationAction
     /// <summary>No cause is known: follow the runbook.</summary>
     FindCause,
 
-    /// <summary>Check the log of a blobnode that registers but does not listen.</summary>
+    /// <summary>Check the log of a process that keeps failing, or that registers but does not listen.</summary>
     CheckLog,
 
     /// <summary>Check the kernel log and SMART data of disks, which are given as host:port:path.</summary>

@@ -13,6 +13,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     internal bool IsAfterRepair { get; init; }
 
     internal bool IsInPod { get; init; }
+    internal bool KeepsFailing { get; init; }
 
     /// <summary>Whether all members are read-only. Since June 2026, that can come from a key which overrides their
     /// files.</summary>
@@ -92,6 +93,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.CheckLoad => Messages.CheckLoad(Names),
             RemediationAction.MountDisks => Messages.MountDisks(Names),
             RemediationAction.GiveUpDisk => Messages.GiveUpDisk(Names),
+            RemediationAction.CheckLog when KeepsFailing => Messages.ReadCrashLog(Names),
             RemediationAction.CheckLog => Messages.CheckLog(Names),
             RemediationAction.CheckDevice => Messages.CheckDevice(Names),
             RemediationAction.CheckController => Messages.CheckController(Names),

@@ -39,6 +39,8 @@ public static class LeaderEligibility
         leader is { Up: true, Reading: { Volumes.Total: { } known, Raft.Applied: { } applied } }
         && member is { Up: true, Reading: { Volumes.Total: { } own, Raft.Applied: { } reached } }
         && own != known
+        // A volume may have been created between the two responses.
+        && !(own > known ? member : leader).HasNewVolumes
         && reached + Thresholds.CaughtUpLagEntries > applied
         && Leadership.NamesCurrentLeader(snapshot, member);
 }

@@ -33,6 +33,9 @@ internal sealed record PageCandidate(
     /// <summary>Extends the trigger's delay.</summary>
     public TimeSpan MinDelay { get; init; }
 
+    /// <summary>Set for a crash loop that fails clients. Its outages add up toward the delay.</summary>
+    public OutageSeries? Loop { get; init; }
+
     public OutageScope? Scope { get; init; }
 
     public PageCandidate Waiting(TimeSpan delay) => delay > MinDelay ? this with { MinDelay = delay } : this;

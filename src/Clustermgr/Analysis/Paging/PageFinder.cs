@@ -10,6 +10,9 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     /// <summary>How long DNS may go on listing a pod that was replaced.</summary>
     private static readonly TimeSpan DnsLag = TimeSpan.FromMinutes(1);
 
+    /// <summary>Processes that crash together can be found one poll apart. Waiting for it gives one page for all.</summary>
+    private static readonly TimeSpan NextProbe = TimeSpan.FromSeconds(4.5);
+
     private readonly StoragePages _storage = new(analysis, incidents, before);
     private readonly SidecarPages _sidecar = new(analysis.Snapshot);
     private readonly ClientPages _clients = new(analysis, incidents, before);
@@ -35,8 +38,9 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
         foreach (var trigger in PageTrigger.All.Where(trigger => trigger.Page is not null))
         {
             var condition = ConditionKind.Find(trigger.Key)!;
-            foreach (var symptom in _storage.Find(condition, trigger, subject => GetKey(trigger, subject)))
+            foreach (var found in _storage.Find(condition, trigger, subject => GetKey(trigger, subject)))
             {
+                var symptom = found with { Loop = FindLoop(new(ProcessKey.ProxiesOfIdc, found.Subject.Idc)) };
                 var candidates = Attribute(symptom).DefaultIfEmpty(symptom).ToList();
                 if (before.IsOpen(symptom.Key))
                 {
@@ -49,6 +53,12 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             }
         }
     }
+
+    private OutageSeries? FindLoop(ProcessKey process) =>
+        analysis.Outages.GetValueOrDefault(process) is { IsLoop: true } loop
+        && analysis.Snapshot.At - loop.DownAt >= NextProbe
+            ? loop
+            : null;
 
     private PageKey GetKey(PageTrigger trigger, Subject subject) =>
         subject.Idc.Length > 0 ? GetProxyKey(subject.Idc)
@@ -72,6 +82,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             yield return new(GetDeadKey(access), PageTrigger.AccessDown, narrowed, ConditionKind.AccessUnresponsive)
             {
                 Scope = OutageScope.Local,
+                Loop = FindLoop(new(ProcessKey.Access, access)),
                 MinDelay = analysis.Snapshot.Access.AreFromDns ? delay + DnsLag : delay,
             };
         }

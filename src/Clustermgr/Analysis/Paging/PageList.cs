@@ -37,6 +37,12 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
     /// <summary>The pages that will open if their fault lasts, except for a postponed one.</summary>
     public ImmutableArray<PendingPage> Pending { get; internal init; } = [];
 
+    /// <summary>A disk that hangs again and again keeps one page only if each of its hangs is seen.</summary>
+    internal IEnumerable<string> HostsOfEndedHangs =>
+        Open.Concat(Resolved)
+            .Where(page => page is { Key.Kind: PageKind.DiskHung, GoneSince: not null })
+            .Select(page => page.Key.Host);
+
     /// <summary>A page without a disk id stands for several disks.</summary>
     internal bool IsPagedAsHung(ulong disk) =>
         Open.Any(page =>

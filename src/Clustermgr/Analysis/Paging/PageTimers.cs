@@ -14,7 +14,7 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
     private readonly TimeSpan _elapsed = Max(now - before.At ?? default, default);
 
     public TimeSpan GetTimeLeft(PageCandidate fault, bool isPostponed) =>
-        Max(GetDelay(fault, isPostponed) - GetAge(fault), default);
+        Max(GetDelay(fault, isPostponed) - Max(GetAge(fault), fault.Loop?.GetDowntime(now) ?? default), default);
 
     public bool HasLasted(PageCandidate fault) =>
         GetAge(fault) >= MaxProof || GetTimeLeft(fault, isPostponed: false) == TimeSpan.Zero;

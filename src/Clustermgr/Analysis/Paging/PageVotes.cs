@@ -28,7 +28,7 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
             .Where(all => evidence.CanRuleOut(all.Kind) && !undecided.Exists(key => key.Kind == all.Kind))
             .Where(all => all.Kind != PageKind.QuorumDown || list.At >= list.QuorumVoteFrom)
             .Concat(list.Resolved.Where(evidence.CanSee).Select(page => page.Key))
-            .Concat(evidence.Working)
+            .Concat(evidence.Working.Except(FindUnsteady()))
             .Concat(evidence.CanSee(PageKind.DiskBroken) ? FindHandledDisks(current) : [])
             .Except(current);
     }
@@ -52,5 +52,25 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
                     (PageKey[])
                         [PageKey.ForDisk(PageKind.DiskBroken, disk), PageKey.ForDisksOf(PageKind.DiskBroken, disk.Host)]
                 );
+    }
+
+    /// <summary>Returns the pages of processes that have only just returned, or have gone down more than once. A vote of
+    /// 0 between two crashes would resolve the page of another exporter.</summary>
+    private IEnumerable<PageKey> FindUnsteady() =>
+        analysis
+            .Outages.Values.Where(series =>
+                series.Count > 1 || analysis.Snapshot.At - series.UpAt < analysis.Snapshot.Settings.Paging.HoldDown
+            )
+            .SelectMany(series => GetKeys(series.Process));
+
+    private PageKey[] GetKeys(ProcessKey process)
+    {
+        var subject = new SidecarPages(analysis.Snapshot).NameOwnHost(process.Address);
+        return process.Service switch
+        {
+            ProcessKey.ProxiesOfIdc => [PageKey.ForProxies(subject), PageKey.AllProxies],
+            ProcessKey.Access => [new(PageKind.SomeClientsFail, subject), new(PageKind.AllClientsFail, subject)],
+            _ => [],
+        };
     }
 }

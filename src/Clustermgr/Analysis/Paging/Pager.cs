@@ -16,9 +16,6 @@ internal sealed class Pager(
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
 
-    /// <summary>A fault that returns within this time is flapping.</summary>
-    private static readonly TimeSpan FlapWindow = TimeSpan.FromMinutes(5);
-
     private readonly DateTimeOffset _now = analysis.Snapshot.At;
     private readonly PagingSettings _settings = analysis.Snapshot.Settings.Paging;
     private readonly PageEvidence _evidence = new(analysis, incidents);
@@ -52,9 +49,9 @@ internal sealed class Pager(
             }
         }
 
-        // Pages of one kind resolve together. Otherwise the first to go would notify about the others again.
-        var waiting = pages.Where(page => page.State == PageState.Recovering).Select(page => page.Key.Kind);
-        var over = pages.FindAll(page => page.State == PageState.Resolved && !waiting.Contains(page.Key.Kind));
+        var over = pages.FindAll(page =>
+            page.State == PageState.Resolved && !pages.Exists(other => WaitsFor(page, other))
+        );
         var votes = new PageVotes(analysis, _evidence);
         var list = new PageList(
             [.. pages.Except(over).OrderBy(page => page.Key.Kind)],
@@ -64,7 +61,7 @@ internal sealed class Pager(
             At = _now,
             LastOutageEnd = before.FindOutageEnd(over),
             Pending = [.. pending],
-            Resolved = [.. before.Resolved.Where(page => _now - page.GoneSince <= page.HoldDown + FlapWindow), .. over],
+            Resolved = [.. before.Resolved.Where(page => HoldDowns.IsRemembered(page, _now)), .. over],
             QuorumVoteFrom = before.QuorumVoteFrom ?? votes.FindFirstQuorumVote(),
         };
         return list with
@@ -86,15 +83,28 @@ internal sealed class Pager(
         var isOverruled =
             _sidecar.IsOverruled(page.Key)
             || (sighting == Sighting.Unknown && _sidecar.IsOverruled(new(page.Key.Kind)));
-        return PageTransition.Advance(seen.Count > 0 ? Describe(page, seen) : page, sighting, isOverruled, _now);
+        if (seen.Count > 0)
+        {
+            var longestPause = seen.Select(fault => fault.Loop?.LongestPause).Append(_now - page.GoneSince).Max();
+            page = HoldDowns.Extend(Describe(page, seen), longestPause);
+        }
+        return PageTransition.Advance(page, sighting, isOverruled, _now);
     }
 
-    /// <summary>A fault that has come back must stay away for longer than it did the last time.</summary>
+    /// <summary>Pages of one kind resolve together. Otherwise the first to go would notify about the others again. A
+    /// cause that keeps returning fails clients only now and then, so their page also waits for that cause.</summary>
+    private bool WaitsFor(Page page, Page other) =>
+        (other.State == PageState.Recovering && other.Key.Kind == page.Key.Kind)
+        || (
+            page.Key.IsAboutImpact
+            && other is { State: not PageState.Resolved, Scope: not null }
+            && other.HoldDown > _settings.HoldDown
+        );
+
     private Page Open(PageKey key)
     {
-        var away = _now - before.Resolved.LastOrDefault(page => page.Key == key)?.GoneSince;
-        var holdDown = away <= FlapWindow && away * 1.25 > _settings.HoldDown ? away.Value * 1.25 : _settings.HoldDown;
-        return new(key, _now, holdDown, "", "", []) { IsProven = true };
+        var page = new Page(key, _now, _settings.HoldDown, "", "", []) { IsProven = true };
+        return HoldDowns.Extend(page, _now - before.Resolved.LastOrDefault(earlier => earlier.Key == key)?.GoneSince);
     }
 
     private Page Describe(Page page, List<PageCandidate> seen)

@@ -31,6 +31,9 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>When the counters last went back without a restart, as behind a load balancer.</summary>
     public DateTimeOffset? SwitchedAt { get; private init; }
 
+    /// <summary>When a new process was last found at this address.</summary>
+    public DateTimeOffset? RestartedAt { get; private init; }
+
     /// <summary>The requests at this address, across restarts of its process.</summary>
     public TrafficWindow Window { get; private init; } = TrafficWindow.None;
 
@@ -66,7 +69,9 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
             // A process that started since the last read has counted only new requests.
             var length = at - ReadAt < TrafficWindow.MaxReach ? at - ReadAt : TrafficWindow.MaxReach;
             var isNew = wall.ToUnixTimeSeconds() - counters.StartedAt <= length.TotalSeconds + MaxClockSkewSeconds;
-            return isNew ? next.AddSample(length, counters.Writes, counters.Reads, counters.CutShort) : next;
+            return isNew
+                ? (next with { RestartedAt = at }).AddSample(length, counters.Writes, counters.Reads, counters.CutShort)
+                : next;
         }
 
         var (writes, reads, cutShort) = (

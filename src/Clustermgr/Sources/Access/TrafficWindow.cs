@@ -45,10 +45,9 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
         for (var (i, clean) = (Samples.Length - 1, 0L); i >= 0 && clean < RequestCount.MinFailures; i--)
         {
             var count = kind(Samples[i].Traffic);
-            // One failure among many requests may be a background error.
-            if (count.FailedShare >= share && (count.Failed > 1 || count.All < RequestCount.MinFailures))
+            if (count.ShowsFault(share))
             {
-                run.Add((Samples[i], count.FailedShare.Value));
+                run.Add((Samples[i], count.FailedShare!.Value));
                 clean = 0;
             }
             else
@@ -61,7 +60,9 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
             return null;
         }
         var (first, level) = (run[^1], run.Count == 1 ? 1 : run.Max(failing => failing.Share));
-        var from = first.Sample.At - (first.Sample.Length * first.Share / level);
+        // Failures that began in the previous sample, too late to reach the share there, fill all of the first one.
+        var hasBegunEarlier = kind(Samples.LastOrDefault(sample => sample.At < first.Sample.At).Traffic).Failed > 1;
+        var from = first.Sample.At - (first.Sample.Length * (hasBegunEarlier ? 1 : first.Share / level));
         return (
             from,
             run.Count == 1 ? last.Sample.At : last.Sample.At - (last.Sample.Length * (1 - (last.Share / level)))

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
@@ -25,7 +26,8 @@ internal sealed record SavedFaults(
     ServicePlace[]? Reached = null,
     MemberFault? MemberFault = null,
     SavedRequests[]? Requests = null,
-    DateTimeOffset? SavedAt = null
+    DateTimeOffset? SavedAt = null,
+    OutageSeries[]? Outages = null
 )
 {
     /// <summary>Older faults may have paged and ended under another version, as after a rollback.</summary>
@@ -50,6 +52,11 @@ internal sealed record SavedFaults(
         Hangs
             .Values.Concat(Pages.Select(page => page.HoldDown))
             .Concat(Timers.SelectMany(timer => new[] { timer.Age, timer.Away }))
+            .Concat(
+                (Outages ?? []).SelectMany(series =>
+                    new[] { series.Span, series.Downtime, series.LongestOutage, series.LongestPause }
+                )
+            )
             .All(duration => duration >= TimeSpan.Zero && duration < MaxDuration)
         && Pages.Select(page => page.Key).Concat(Timers.Select(timer => timer.Key)).All(key => Enum.IsDefined(key.Kind))
         && Pages.DistinctBy(page => page.Key).Count() == Pages.Length
@@ -95,7 +102,16 @@ internal sealed record SavedFaults(
                 new(memory.Requests.Samples.RemoveAll(sample => sample.At <= memory.Paging.ExplainedUntil)),
                 snapshot.WallClockOffset
             ),
-            now.AddTicks(-(now.Ticks % SavedAtStep.Ticks))
+            now.AddTicks(-(now.Ticks % SavedAtStep.Ticks)),
+            [
+                .. memory.Outages.Values.Select(series =>
+                    series with
+                    {
+                        DownAt = snapshot.ToWallClock(series.DownAt),
+                        UpAt = snapshot.ToWallClock(series.UpAt),
+                    }
+                ),
+            ]
         );
     }
 
@@ -131,6 +147,10 @@ internal sealed record SavedFaults(
                     .. from saved in Requests ?? [] where saved.At <= start.Snapshot.At select saved.ToSample(),
                 ]),
                 MemberFault = MemberFault?.LastSeen <= start.Snapshot.At ? MemberFault : null,
+                Outages = (Outages ?? [])
+                    .Where(series => series.DownAt <= start.Snapshot.At && !(series.UpAt > start.Snapshot.At))
+                    .DistinctBy(series => series.Process)
+                    .ToImmutableDictionary(series => series.Process),
                 // A disk that was hung does not page as broken. An old hang must not hide a new failure.
                 HungDisks = Hangs
                     .Where(hang => isRecent || FailedAt?.ContainsKey(hang.Key) is true)

@@ -26,10 +26,10 @@ internal static partial class IncidentPace
 
     public static bool LeavesDisks(string steps) => LeavesHosts(steps) && !OfDisks().IsMatch(steps);
 
-    [GeneratedRegex(@"\b(io|disks?)\b")]
+    [GeneratedRegex(@"\b(io|disks?|volume)\b")]
     private static partial Regex OfDisks();
 
-    [GeneratedRegex(@"\b(host|idc z\d (on|off)|process|mount|firewall|blind|BLOBNODE)\b")]
+    [GeneratedRegex(@"\b(host|idc z\d (on|off)|process|mount|volume|firewall|blind|BLOBNODE|PROXY)\b")]
     private static partial Regex OfHosts();
 
     [GeneratedRegex(@"\b(kill|hang|vanish|isolate|transfer|remove|fault|fail|lose|gone)\b")]
