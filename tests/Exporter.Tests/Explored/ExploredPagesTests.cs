@@ -11,7 +11,12 @@ public sealed class ExploredPagesTests
         Grace = 30;
 
     /// <summary>Enough for a pause of the clients, and the longest hold-down.</summary>
-    private const int Aftermath = 12 * 60;
+    private const int Aftermath = 15 * 60;
+
+    /// <summary>Seeds with rare combinations of faults.</summary>
+    private const string RareSeeds =
+        "1798839305,1798839362,1798839462,1798861258,1798861357,1798875333,1798875685,1798883902,"
+        + "1798884479,1798884505";
 
     /// <summary>Each fault, the commands that end it, and the page that it must raise if it is the only one.</summary>
     private static readonly Fault[] Faults =
@@ -61,7 +66,7 @@ public sealed class ExploredPagesTests
     public void NoPageIsMissedNoneOpensAfterItsFaultAndEachEnds()
     {
         var seeds = ExploredTests.SelectSeeds(
-            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose("1-2", "1-25")
+            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose("1-2", $"1-25,{RareSeeds}")
         );
         var (mistakes, played) = (new ConcurrentBag<string>(), 0);
 
@@ -145,7 +150,8 @@ public sealed class ExploredPagesTests
                     placement == "twice" ? Choose("exporter 2 restart", "exporters resume") : "exporters resume";
                 _steps.Add($"{_random.Next(120, end + 120)} {restart}");
             }
-            var length = end + Aftermath;
+            // At two requests a minute, one background error spoils a reading of five minutes.
+            var length = end + (traffic == "0.03" ? 2 * Aftermath : Aftermath);
             _pages = CompactRulesTests
                 .Play(length / 60, string.Join("; ", _steps), _settings, Count)
                 .GetSentPages(Matrix.Compact);
@@ -189,16 +195,27 @@ public sealed class ExploredPagesTests
             var patience = isCrashLoop ? 10 : 5;
             for (var now = 0; now < (_totals.Count - 1) * Tick; now += 30)
             {
-                // The page of one fault may end up to a minute before that of the next one opens.
-                if (HaveClientsFailed(now, patience, perMinute: 20) && !IsOpen(now, "") && !IsOpen(now - 60, ""))
+                // When a cause has ended, failures are counted anew. Waves of them then need about two minutes.
+                var wasPaged = _pages.Exists(page =>
+                    page.From <= now
+                    && !(page.To <= now - (page.Alert.EndsWith("ClientsFail", StringComparison.Ordinal) ? 60 : 150))
+                );
+                if (HaveClientsFailed(now, patience, perMinute: 20) && !wasPaged)
                 {
                     yield return $"at {now} s, clients have failed for {patience} minutes without any page";
                 }
                 // Few failures take longer to count as more than a burst, and only then does the postponement begin.
-                var isDue = HaveClientsFailed(now, 15, perMinute: 5) || HaveClientsFailed(now, 17, perMinute: 2);
-                if (isDue && !IsOpen(now, "ClientsFail"))
+                // Both begin again when a cause ends.
+                var isRecounting =
+                    IsOpen(now, "")
+                    && _faults.Exists(one => one.Fault.Page is not null && now - one.To is >= 0 and < 17 * 60);
+                int? minutes =
+                    HaveClientsFailed(now, 15, perMinute: 5) ? 15
+                    : HaveClientsFailed(now, 17, perMinute: 2) && !isRecounting ? 17
+                    : null;
+                if (minutes is not null && !IsOpen(now, "ClientsFail"))
                 {
-                    yield return $"at {now} s, clients have failed for 15 minutes without their page";
+                    yield return $"at {now} s, clients have failed for {minutes} minutes without their page";
                 }
             }
         }

@@ -94,6 +94,11 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         {
             return null;
         }
+        // Each source is late by its own interval, so two close changes can be found in the opposite order.
+        if (series.HasSeveralSources(shown.Key.Labels) && run.CountChangedSources(now - series.Lag, now) > 1)
+        {
+            return null;
+        }
         Compared.Add(series.Name);
         var values = recent.ConvertAll(second => second.True[shown.Key]);
         return shown.Value < values.Min() || shown.Value > values.Max()
@@ -159,15 +164,20 @@ internal sealed partial class NumberJudge(MeasuredRun run)
                 .All(second => others.Exists(other => second >= other.From - Reading && second <= other.To + Reading));
     }
 
-    /// <summary>Failures below the failing share belong to no incident, or to one that is open anyway.</summary>
+    /// <summary>Failures below the failing share belong to no incident, or to one that is open anyway. That
+    /// can apply to the first and the last reading of each period.</summary>
     private IEnumerable<string> CheckFailedRequests()
     {
         var recorded = run.Incidents.Sum(incident => incident.FailedRequests?.Writes ?? 0);
         var least = FindFailures(Writes)
             .Where(range => range.To - range.From > Reading)
-            .Sum(range => run.Seconds[range.To].Sent.FailedWrites - run.Seconds[range.From].Sent.FailedWrites);
+            .Sum(range =>
+                run.Seconds[range.To].Sent.FailedWrites
+                - run.Seconds[range.From].Sent.FailedWrites
+                - (2 * Reading * FailingShare * CountWrites(range.To))
+            );
         var all = run.Seconds[^1].Sent.FailedWrites;
-        if (recorded < least * (1 - Rounding) || recorded > all)
+        if (recorded < least || recorded > all)
         {
             yield return $"the incidents have {recorded} failed writes, of {least} to {all}";
         }

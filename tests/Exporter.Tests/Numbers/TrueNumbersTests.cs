@@ -9,6 +9,10 @@ public sealed class TrueNumbersTests
     /// <summary>Enough for the last refresh of clustermgr, and for the last incident to close.</summary>
     private const int Aftermath = 420;
 
+    /// <summary>Seeds with rare combinations of faults.</summary>
+    private const string RareSeeds =
+        "1798839239,1798839273,1798860784,1798860839,1798875214,1798875265,1798875281,1798883885";
+
     /// <summary>Each fault, and the command that ends it.</summary>
     private static readonly (string Begin, string End)[] Faults =
     [
@@ -33,7 +37,7 @@ public sealed class TrueNumbersTests
         var wanted = Environment.GetEnvironmentVariable("EXPLORE");
         var (mistakes, compared) = (new List<string>(), new HashSet<string>());
 
-        foreach (var seed in ExploredTests.SelectSeeds(wanted ?? Sweep.Choose("1-3", "1-40")))
+        foreach (var seed in ExploredTests.SelectSeeds(wanted ?? Sweep.Choose("1-3", $"1-40,{RareSeeds}")))
         {
             var (steps, end) = Draw((int)seed);
             using var run = new MeasuredRun(steps, new() { Seed = seed }).PlayUntil(end + Aftermath);

@@ -49,6 +49,12 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         new("disks_by_health", DiskHealth, CountHungDisks),
     ];
 
+    /// <summary>Whether the value combines the lists of disks with probes or counters.</summary>
+    public bool HasSeveralSources(string labels) =>
+        Lag == DiskLists
+        && Name != "disk_units"
+        && (Name != "disks" || labels.EndsWith("silent", StringComparison.Ordinal));
+
     /// <summary>Without a leader, the lists cannot be read, so what follows from them keeps its last value.</summary>
     public IEnumerable<(string Labels, double Value)> GetValues(SimulationState state) =>
         Lag >= DiskLists && state.Raft.ServingLeader is null ? [] : Find(state);
