@@ -3,15 +3,15 @@
 #   deploy/release.sh [DIR]      DIR is artifacts/release by default
 # It builds archives of the program for x64 and arm64, Debian packages, the Helm chart, a .NET tool, a bill of materials
 # (CycloneDX) and checksums.
-# The version is that of Directory.Build.props. Needs the tools that tests/release.sh installs.
+# The version is that of Directory.Build.props. Needs the tools that deploy/install-build-tools.sh installs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$(realpath -m "${1:-artifacts/release}")
 export SOURCE_DATE_EPOCH
-SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
+SOURCE_DATE_EPOCH=$(deploy/source-date.sh)
 umask 022
 
-[ -z "$(git status --porcelain)" ] || { echo "the tree has changes that are in no commit; commit or stash them, then run again" >&2; exit 1; }
+[ ! -e .git ] || [ -z "$(git status --porcelain)" ] || { echo "the tree has changes that are in no commit; commit or stash them, then run again" >&2; exit 1; }
 rm -rf "$out"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -28,7 +28,7 @@ for machine in x64 arm64; do
 done
 tool=$work/x64/clustermgr-exporter
 version=$("$tool" --version | sed -nE '1s/\+.*//p')
-if tag=$(git describe --exact-match --match 'v*' HEAD 2>/dev/null) && [ "$tag" != "v$version" ]; then
+if [ -e .git ] && tag=$(git describe --exact-match --match 'v*' HEAD 2>/dev/null) && [ "$tag" != "v$version" ]; then
   echo "the program says it is $version, and the tag is $tag" >&2
   exit 1
 fi

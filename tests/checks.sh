@@ -103,7 +103,7 @@ calculate() (
 
 can_install() { [ "$(id -u)" -eq 0 ] && command -v apt-get >/dev/null; }
 
-# Installs the Debian package of each missing program or file. Services that the packages start are left running.
+# Installs the Debian package of each missing program or file. It leaves no new service running or enabled.
 #   install_programs PROGRAM_OR_FILE=PACKAGE…
 install_programs() {
   local missing=() entry
@@ -116,8 +116,27 @@ install_programs() {
     echo "install these packages and run again: ${missing[*]} (on Debian, as root: apt-get install ${missing[*]})" >&2
     return 1
   fi
-  apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "${missing[@]}" >/dev/null
+  apt-get update -qq && without_new_services apt-get install -qq --no-install-recommends "${missing[@]}" >/dev/null
 }
+
+# Debian starts and enables the services of the packages that it installs, but the tests start their own processes.
+#   without_new_services COMMAND…
+without_new_services() (
+  local policy=/usr/sbin/policy-rc.d before unit ended=0
+  if [ ! -e $policy ]; then
+    trap "rm -f $policy" EXIT
+    printf '#!/bin/sh\nexit 101\n' >$policy && chmod +x $policy
+  fi
+  before=$(list_enabled_services)
+  DEBIAN_FRONTEND=noninteractive "$@" || ended=$?
+  for unit in $(comm -13 <(echo "$before") <(list_enabled_services)); do
+    rm "/etc/systemd/system/multi-user.target.wants/$unit"
+    [ ! -d /run/systemd/system ] || systemctl disable --now "$unit"
+  done
+  return $ended
+)
+
+list_enabled_services() { ls /etc/systemd/system/multi-user.target.wants 2>/dev/null; }
 
 # Like install_programs. But without root or apt, and outside CI, the tests that lack a program are skipped.
 install_or_skip() {

@@ -44,9 +44,9 @@ performance_gate() {
 
 check "programs that the tests use" install_programs \
   promtool=prometheus amtool=prometheus-alertmanager chromium=chromium node=nodejs npm=npm curl=curl zsh=zsh fish=fish \
-  groff=groff-base clang=clang /usr/include/zlib.h=zlib1g-dev aarch64-linux-gnu-gcc=gcc-aarch64-linux-gnu \
-  /usr/share/doc/libc6-dev-arm64-cross=libc6-dev-arm64-cross qemu-aarch64=qemu-user lintian=lintian \
+  groff=groff-base qemu-aarch64=qemu-user lintian=lintian \
   systemd-analyze=systemd wrk=wrk vmalert=victoria-metrics || finish
+check "tools that build a release" deploy/install-build-tools.sh || finish
 check "npm packages that the tests use" install_npm_packages tests/web tests/manifests tests/dashboards-drawn || finish
 check "Helm and the Kubernetes API server" install_kubernetes_tools || finish
 check "lock files of the packages" lock_files

@@ -16,11 +16,10 @@ jobs:
       options: --init
     timeout-minutes: 60
     steps:
-      - name: Install what the checkout, the SDK and the native compiler need
+      - name: Install what the checkout and the SDK need
         run: |
           apt-get update -qq
-          apt-get install -qq --no-install-recommends ca-certificates curl git libicu72 procps \
-            clang zlib1g-dev gcc-aarch64-linux-gnu libc6-dev-arm64-cross
+          apt-get install -qq --no-install-recommends ca-certificates curl git libicu72 procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -34,6 +33,7 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      - run: deploy/install-build-tools.sh
       - run: deploy/release.sh
       - uses: actions/upload-artifact@v4
         with:

@@ -3,7 +3,7 @@ route:
   receiver: nobody
   group_by: [alertname, cluster]
   group_wait: 10s
-  group_interval: 1m
+  group_interval: 90s
   repeat_interval: 4h
 
 receivers:

@@ -18,7 +18,7 @@ services:
       CLUSTERMGR_EXPORTER_STORAGE_PATH: /var/lib/clustermgr-exporter
     volumes:
       - state:/var/lib/clustermgr-exporter
-      - ./exporter.yaml:/etc/clustermgr-exporter/exporter.yaml:ro
+      - ./:/etc/clustermgr-exporter:ro # a directory, because a mounted file keeps its old content if an editor replaces it
     ports: ["127.0.0.1:19998:19998"]
     read_only: true
     cap_drop: [ALL]
@@ -33,8 +33,8 @@ services:
       - --config.file=/etc/prometheus/prometheus.yaml
       - --web.enable-lifecycle
     volumes:
-      - ./prometheus.yaml:/etc/prometheus/prometheus.yaml:ro
-      - ../../alerts/clustermgr-compact.rules.yaml:/etc/prometheus/clustermgr.rules.yaml:ro
+      - ./:/etc/prometheus:ro
+      - ../../alerts:/alerts:ro
     ports: ["127.0.0.1:9090:9090"]
     restart: unless-stopped
 
@@ -42,7 +42,7 @@ services:
     image: prom/alertmanager:v0.28.1
     command: [--config.file=/etc/alertmanager/alertmanager.yaml]
     volumes:
-      - ./alertmanager.yaml:/etc/alertmanager/alertmanager.yaml:ro
+      - ./:/etc/alertmanager:ro
     ports: ["127.0.0.1:9093:9093"]
     restart: unless-stopped
 

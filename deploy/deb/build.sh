@@ -12,7 +12,8 @@ program=$(realpath "$1") version=$2 arch=${4:-amd64} tool=$(realpath "${5:-$1}")
 mkdir -p "$3"
 out=$(realpath "$3")
 cd "$(dirname "$0")/../.."
-export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
+export SOURCE_DATE_EPOCH
+SOURCE_DATE_EPOCH=$(deploy/source-date.sh)
 umask 022
 
 # 0.2.0-rc.1+0123456 sorts before 0.2.0: Debian uses a tilde for the hyphen of SemVer.

@@ -9,7 +9,7 @@ version=$1
 mkdir -p "$2"
 file=$(realpath "$2")/clustermgr-exporter-$version.tgz
 cd "$(dirname "$0")/../.."
-time=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
+time=$(deploy/source-date.sh)
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -119,6 +119,12 @@ describe("rendered manifests", () => {
     assert.deepEqual(await findSchemaFaults(customResources), []);
   });
 
+  test("the chart renders with the values of 1.4.0, which --reuse-values keeps", () => {
+    const added = { ingress: null, namespaceOverride: null, extraManifests: null, image: { registry: null }, rules: { profile: null, watchdog: null, ownTicketNames: null } };
+    const site = [example("production"), example("alertmanager")];
+    assert.deepEqual(render(...site, added), render(...site, { rules: { profile: "classic", watchdog: false } }));
+  });
+
   test("dashboards equal their source files", () => {
     const maps = ofKind(render({ dashboards: { enabled: true } }), "ConfigMap");
     const rendered = Object.assign({}, ...maps.filter((map) => map.metadata.labels.grafana_dashboard).map((map) => map.data));

@@ -54,7 +54,7 @@ public sealed partial class DeployTests
     }
 
     [Fact]
-    public async Task ComposeMountsExistingFilesAndItsConfigurationsAreValid()
+    public async Task ComposeMountsDirectoriesAndItsConfigurationsAreValid()
     {
         var services = Yaml("compose/compose.yaml").Map("services");
         var exporter = services.Map("exporter");
@@ -64,14 +64,11 @@ public sealed partial class DeployTests
             foreach (var volume in ((YamlMappingNode)service).Words("volumes").Except([$"state:{State}"]))
             {
                 var source = Path.Combine(RepositoryRoot, "compose", volume.Split(':')[0]);
-                Assert.True(Path.Exists(source), source);
+                Assert.True(Directory.Exists(source), source);
                 Assert.EndsWith(":ro", volume, StringComparison.Ordinal);
             }
         }
-        // promtool looks for the rules next to the configuration, where Compose mounts them.
-        using var folder = new TempFolder();
-        File.Copy(AlertFiles.InRepository(AlertFiles.Rules), Path.Combine(folder.Path, "clustermgr.rules.yaml"));
-        var prometheus = folder.Write("prometheus.yaml", Text("compose/prometheus.yaml"));
+        var prometheus = Path.Combine(RepositoryRoot, "compose/prometheus.yaml");
         var (exit, output) = await ExternalTool.RunAsync("promtool", ["check", "config", prometheus], null, Ct);
         Assert.True(exit == 0, output);
         var alertmanager = Path.Combine(RepositoryRoot, "compose/alertmanager.yaml");

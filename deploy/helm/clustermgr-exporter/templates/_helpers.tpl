@@ -14,7 +14,7 @@
 {{- end }}
 
 {{- define "clustermgr-exporter.externalUrl" -}}
-{{- $ingress := .Values.ingress }}
+{{- $ingress := .Values.ingress | default dict }}
 {{- if or .Values.externalUrl (not (and $ingress.enabled $ingress.hosts)) }}{{ .Values.externalUrl }}
 {{- else }}http{{ if $ingress.tls }}s{{ end }}://{{ first $ingress.hosts }}{{ $ingress.path }}{{ end }}
 {{- end }}

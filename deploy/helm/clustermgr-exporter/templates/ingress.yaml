@@ -1,4 +1,4 @@
-{{- if .Values.ingress.enabled }}
+{{- if (.Values.ingress).enabled }}
 {{- $ingress := .Values.ingress }}
 {{- if not $ingress.hosts }}{{ fail "set ingress.hosts, such as [clustermgr.example.com]" }}{{ end }}
 apiVersion: networking.k8s.io/v1
