@@ -120,11 +120,23 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         var isWrong = shown switch
         {
             1 => shares.Min() > FailingShare + Rounding,
-            0.5 => shares.Max() == 0 || shares.Min() == 1,
+            0.5 => (shares.Max() == 0 && !HaveFailuresReturned(now)) || shares.Min() == 1,
             0 => shares.Max() < 0.9,
             _ => false,
         };
         return isWrong ? $"cluster_can_write is {shown}, but {shares.Min():P0} to {shares.Max():P0} failed" : null;
+    }
+
+    /// <summary>After a second wave within five minutes, there is no all-clear for two minutes. A wave can also be a
+    /// change of the share, because each access service has its own verdict.</summary>
+    private bool HaveFailuresReturned(int now)
+    {
+        var ends = Enumerable
+            .Range(0, now)
+            .Count(second =>
+                now - second < 300 + ReadingAge && GetShare(Writes, second) - GetShare(Writes, second + 1) > Rounding
+            );
+        return ends > 1 && Enumerable.Range(now - 120 - ReadingAge, 120).Any(second => GetShare(Writes, second) > 0);
     }
 
     private IEnumerable<string> CheckHistory(Kind kind)
