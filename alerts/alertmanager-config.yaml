@@ -43,7 +43,7 @@ spec:
     - groupBy:
       - alertname
       - rehearsal
-      groupInterval: 1m
+      groupInterval: 90s
       groupWait: 10s
       matchers:
       - matchType: =
@@ -60,7 +60,7 @@ spec:
       - page
       - scope
       - rehearsal
-      groupInterval: 10s
+      groupInterval: 90s
       groupWait: 3s
       matchers:
       - matchType: =~
@@ -82,7 +82,7 @@ spec:
         value: page|critical
       receiver: clustermgr-pages
       repeatInterval: 1h
-    - groupInterval: 70s
+    - groupInterval: 90s
       groupWait: 15s
       matchers:
       - matchType: =~

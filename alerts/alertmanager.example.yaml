@@ -45,7 +45,7 @@ route:
           receiver: clustermgr-pages
           group_by: [alertname, rehearsal]
           group_wait: 10s
-          group_interval: 1m
+          group_interval: 90s
           repeat_interval: 1h
 
         # A group is one incident in PagerDuty or Opsgenie, and the label page gives each kind of cause its own. DiskHung
@@ -57,7 +57,7 @@ route:
           receiver: clustermgr-pages
           group_by: [cluster, exported_cluster, page, scope, rehearsal]
           group_wait: 3s
-          group_interval: 10s
+          group_interval: 90s
           repeat_interval: 1h
 
         # Outage pages for these at once, but does not inhibit them: a silenced Outage would, too. So a quorum that stays
@@ -78,7 +78,7 @@ route:
           group_wait: 15s
           # Prometheus repeats resolved alerts every 70 s, for 15 minutes. With a shorter interval, those of an earlier
           # incident would make each flush a new notification.
-          group_interval: 70s
+          group_interval: 90s
           repeat_interval: 1h
 
 # Days and times are UTC, whatever the machine's time zone, unless a location is given. A location follows daylight

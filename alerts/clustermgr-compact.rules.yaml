@@ -570,7 +570,7 @@ groups:
       runbook_url: '{{ or $externalLabels.docs_url
         (query "clustermgr:url or on () vector(0)" | first | label "url") }}/runbooks.md#clustermgrlabelclash'
       dashboard_url: *exporter_page
-      summary: 'the scrape configuration renames labels of {{ $labels.cluster }}'
+      summary: 'labels of the scrape configuration clash with those of {{ $labels.cluster }}'
       description: '{{ with printf "max by (page, subject, host, disk_id) (clustermgr_up{cluster=%q}
           unless clustermgr_up{page=\"\",subject=\"\",host=\"\",disk_id=\"\"}) unless on ()
           clustermgr_raft_peer_match_index{exported_host!=\"\"}" $labels.cluster | query }}Your scrapers add the label

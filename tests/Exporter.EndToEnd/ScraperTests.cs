@@ -53,7 +53,7 @@ public sealed class ScraperTests
             StringComparison.Ordinal
         );
         var doctor = await RunDoctorAsync(prometheus);
-        Assert.Matches("FAILED +labels +your scrapers add the label host,", doctor);
+        Assert.Matches("warning +labels +your scrapers add the label host,", doctor);
         Assert.Matches("warning +sample-limit +sample_limit is 1000", doctor);
     }
 

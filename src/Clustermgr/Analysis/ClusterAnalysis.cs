@@ -37,7 +37,11 @@ public sealed class ClusterAnalysis
         _volumes = new(() => new(Storage));
         _diagnosis = new(() => new(Volumes, Clients, Whole == this ? null : Whole.Diagnosis));
         _found = new(() => IncidentFinder.Find(Diagnosis));
-        _incidents = new(() => LeadingIncident.AddSecondFault(LeadingIncident.Hold(Diagnosis, FoundIncidents)));
+        _incidents = new(() =>
+            LeadingIncident.AddSecondFault(
+                RequestIncidents.BridgeWaves(Diagnosis, LeadingIncident.Hold(Diagnosis, FoundIncidents))
+            )
+        );
         _paging = new(() => new Pager(Diagnosis, _found.Value, Incidents, Memory.Paging).Decide());
     }
 

@@ -104,6 +104,11 @@ internal static class ResponseReader
         {
             return new(Outcome.HttpError, null, $"HTTP {status} to {location}: redirects are not followed");
         }
+        // nginx completes the handshake, and reports a missing or invalid client certificate in an error page.
+        if (status == 400 && error.IsMarkup && utf8.Span.IndexOf("SSL certificate"u8) >= 0)
+        {
+            return new(Outcome.Tls, null, $"HTTP 400: {TransportFailure.ClientRejected}");
+        }
         if (error.IsMarkup)
         {
             return new(Outcome.HttpError, null, ErrorResponse.DescribeMarkupPage(status));

@@ -6,6 +6,7 @@ namespace Clustermgr.Client;
 
 public static class TransportFailure
 {
+    internal const string ClientRejected = "it rejects the exporter's client certificate; renew or set tls.cert_file";
     private const string Unresolved = "the host name does not resolve; check the URL and DNS";
 
     /// <param name="scheme">The URL's scheme, used to suggest https when http may be a mistake.</param>
@@ -17,6 +18,7 @@ public static class TransportFailure
     ) =>
         (exception as HttpRequestException)?.HttpRequestError switch
         {
+            _ when IsCertificateAlert(exception) => (Outcome.Tls, $"TLS handshake failed: {ClientRejected}"),
             HttpRequestError.NameResolutionError => (Outcome.Dns, Unresolved),
             HttpRequestError.ProxyTunnelError
                 when exception is HttpRequestException { StatusCode: HttpStatusCode.ProxyAuthenticationRequired } => (
@@ -55,6 +57,12 @@ public static class TransportFailure
             {
                 SocketErrorCode: SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown
             };
+
+    /// <summary>With TLS 1.3, the server's alert about our certificate arrives after the handshake, in place of the
+    /// response.</summary>
+    private static bool IsCertificateAlert(Exception exception) =>
+        exception.GetBaseException().Message.Split(" alert ") is [_, var alert]
+        && (alert.Contains("certificate", StringComparison.Ordinal) || alert == "unknown ca");
 
     private static (Outcome, string) FromCause(Exception exception, string howToTrust)
     {

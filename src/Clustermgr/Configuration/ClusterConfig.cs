@@ -54,6 +54,9 @@ public sealed record ClusterConfig
     /// <summary>Describes the members that a sidecar failed to discover; empty if there are none.</summary>
     public string UnfoundMembers { get; init; } = "";
 
+    /// <summary>How to rename a sidecar's member if another one has the same name; otherwise null.</summary>
+    public string? NameClashFix { get; init; }
+
     /// <summary>The flags that select this cluster in suggested commands; empty if they are unknown.</summary>
     public string CommandFlags { get; init; } = "";
 
@@ -83,5 +86,6 @@ public sealed record ClusterConfig
         && Sources.SequenceEqual(other.Sources)
         && Sidecar == other.Sidecar
         && Beside == other.Beside
+        && NameClashFix == other.NameClashFix
         && UnfoundMembers == other.UnfoundMembers;
 }

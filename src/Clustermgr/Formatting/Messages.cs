@@ -177,6 +177,11 @@ public static class Messages
 
     public static Message IdcExpired(string idcs) => Of($"all blobnodes in {idcs} are down");
 
+    public static Message CertificatesFail => Of($"the certificate check fails for all members");
+    public static Message FailuresReturn => Of($"requests have been failing on and off");
+
+    public static Message CertificateFails(string name) => Of($"the certificate check fails for {name}");
+
     public static Message KeepsFailing(string name) => Of($"{name} keeps failing");
 
     public static Message AllProxiesDown => Of($"all proxies are down");
@@ -361,6 +366,9 @@ public static class Messages
 
     public static Message ReadCrashLog(Message names) =>
         Of($"Read the log of {names}: the process keeps failing, and comes back by itself.");
+
+    public static Message CheckCertificate(Message names, string failure) =>
+        Of($"Check the certificates for {names} ({failure}).");
 
     public static Message CheckLog(Message names) =>
         Of($"Check the log of {names}; if it is listening, a firewall rejects connections.");

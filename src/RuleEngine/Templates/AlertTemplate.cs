@@ -24,6 +24,9 @@ internal sealed partial class AlertTemplate
     /// <summary>The metric names that occur in the template, which its queries may read.</summary>
     public ImmutableArray<string> Metrics { get; }
 
+    /// <summary>Why the template could not be parsed; null if it could.</summary>
+    public string? Error { get; private init; }
+
     [GeneratedRegex(@"\bclustermgr_[\w:]+")]
     private static partial Regex MetricName { get; }
 
@@ -65,7 +68,7 @@ internal sealed partial class AlertTemplate
         }
         catch (FormatException e)
         {
-            return new([new(DescribeError(e), null, "", [], [])], "");
+            return new([new(DescribeError(e), null, "", [], [])], "") { Error = e.Message };
         }
     }
 

@@ -28,12 +28,14 @@ internal sealed record AlertMessage(
     /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
     public bool IsUnconfirmed { get; init; }
 
-    /// <summary>Converts the times to Alertmanager's clock, which alone decides whether an alert has ended. It
-    /// rejects an alert that ends before it starts, as happens if this clock was set back.</summary>
+    /// <summary>Alertmanager's clock alone decides whether an alert has ended. The time in its responses can be that of a
+    /// proxy, so either clock may be wrong: a firing alert ends by the later one, and a resolved alert by the earlier.
+    /// Alertmanager rejects an alert that ends before it starts.</summary>
     public AlertMessage ToClock(DateTimeOffset nowThere, DateTimeOffset nowHere)
     {
-        var (starts, ends) = (StartsAt + (nowThere - nowHere), EndsAt + (nowThere - nowHere));
-        ends = Resolved && ends > nowThere ? nowThere : ends;
+        var starts = StartsAt + (nowThere - nowHere);
+        DateTimeOffset[] byBothClocks = [EndsAt, EndsAt + (nowThere - nowHere)];
+        var ends = Resolved ? byBothClocks.Concat([nowHere, nowThere]).Min() : byBothClocks.Max();
         return this with { StartsAt = starts < ends ? starts : ends, EndsAt = ends };
     }
 

@@ -80,7 +80,7 @@ internal sealed class AlertmanagerSender(
     public void Restore(ImmutableArray<AlertMessage> delivered) => _restored = delivered;
 
     /// <summary>Starts sending the due alerts to each address, without waiting. The next call retries
-    /// failures. If nothing is due, an empty list tests whether alerts would arrive.</summary>
+    /// failures. After a minute without alerts, an empty list tests whether alerts would arrive.</summary>
     public void Send(FiringAlerts firing)
     {
         lock (_gate)
@@ -231,7 +231,9 @@ internal sealed class AlertmanagerSender(
         lock (_gate)
         {
             due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
-            if (due.Count == 0 && !recipient.IsDue)
+            // Empty requests between the resends could send each of those to the same backend of a load balancer.
+            var isTested = recipient.IsAccepting && _firing.Now - recipient.SentAt <= DeliveredAlerts.ResendSeconds;
+            if (due.Count == 0 && (isTested || !recipient.IsDue))
             {
                 return false;
             }
@@ -249,6 +251,7 @@ internal sealed class AlertmanagerSender(
             {
                 (recipient.Date, recipient.DateReadAt) = (delivery.Date ?? time.GetUtcNow(), time.GetTimestamp());
                 recipient.Delivered.Add(sent, now);
+                recipient.SentAt = sent.Count > 0 ? now : recipient.SentAt;
             }
             else if (delivery.Outcome is Outcome.Timeout or Outcome.HttpError)
             {
@@ -324,6 +327,9 @@ internal sealed class AlertmanagerSender(
         public bool IsDue { get; set; } = true;
 
         public bool IsAccepting { get; set; }
+
+        /// <summary>When alerts were last delivered, in monotonic seconds; null before the first.</summary>
+        public double? SentAt { get; set; }
 
         /// <summary>Alertmanager's time in its last response; null until it has answered.</summary>
         public DateTimeOffset? Date { get; set; }

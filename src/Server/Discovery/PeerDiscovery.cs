@@ -36,6 +36,7 @@ internal sealed class PeerDiscovery(
     private FoundPeers? _found;
     private long? _listedAt;
     private string _unfound = "";
+    private string? _nameClashFix;
 
     /// <summary>This exporter's base URL, or null if it serves no pages. Other sidecars are assumed to use the same
     /// port and path.</summary>
@@ -77,6 +78,7 @@ internal sealed class PeerDiscovery(
             Sidecar = others.IsEmpty,
             Beside = others.IsEmpty ? null : own.Name,
             UnfoundMembers = _unfound,
+            NameClashFix = _nameClashFix,
         };
         return config with { Clusters = config.Clusters.Replace(sidecar, expanded) };
     }
@@ -182,6 +184,7 @@ internal sealed class PeerDiscovery(
             WarnOnce(
                 $"two sidecars use the same name for their members; give each its own: {DescribeName(address, own)}"
             );
+            await UseAsync(own, known, _unfound, DescribeName(address, own));
             return;
         }
         var unfound = listed
@@ -247,7 +250,12 @@ internal sealed class PeerDiscovery(
     private static string Describe(IEnumerable<(ulong Node, string Host)> peers) =>
         string.Join(", ", peers.Select(peer => $"node {peer.Node} ({peer.Host})"));
 
-    private async Task UseAsync(MemberConfig own, ImmutableArray<FoundPeer> others, string unfound)
+    private async Task UseAsync(
+        MemberConfig own,
+        ImmutableArray<FoundPeer> others,
+        string unfound,
+        string? nameClashFix = null
+    )
     {
         var haveChanged = !GetKnown(own).SequenceEqual(others);
         if (haveChanged)
@@ -259,9 +267,9 @@ internal sealed class PeerDiscovery(
             _found = new(PeerFile.Version, $"{own.Url}", others);
             file?.Save(_found);
         }
-        if (haveChanged || unfound != _unfound)
+        if (haveChanged || (unfound, nameClashFix) != (_unfound, _nameClashFix))
         {
-            _unfound = unfound;
+            (_unfound, _nameClashFix) = (unfound, nameClashFix);
             await onChanged();
         }
     }

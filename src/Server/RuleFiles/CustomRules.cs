@@ -121,6 +121,13 @@ internal static partial class CustomRules
             problems.Warning(line, $"{name} is not evaluated: {reason}");
         }
 
+        foreach (var (node, rule) in read)
+        {
+            foreach (var (name, template) in rule.Annotations.Where(text => text.Value.Error is not null))
+            {
+                problems.Warning(node.Line, $"the {name} of {rule.Name} is not rendered: {template.Error}");
+            }
+        }
         if (empty.Count > 0)
         {
             problems.Warning(

@@ -10,6 +10,8 @@ internal static class RuleTexts
 {
     private const string Signature = "# Generated from the exporter's configuration. SHA-256 of the lines above: ";
 
+    private const string SignatureOfFlags = "# Generated with the flags of a command. SHA-256 of the lines above: ";
+
     public static string ReadRules(this RuleProfile profile) => EmbeddedFile.Read(profile.File);
 
     /// <summary>Returns the rules that Prometheus needs for a validated configuration.</summary>
@@ -50,15 +52,26 @@ internal static class RuleTexts
     /// </summary>
     public static string Sign(string text) => IsGenerated(text) ? text : $"{text}{Signature}{GetDigest(text)}\n";
 
+    /// <summary>Marks rules that flags have changed. Only a later edit makes them worth a copy.</summary>
+    public static string SignFlags(string text) =>
+        IsGenerated(text) ? text : $"{text}{SignatureOfFlags}{GetDigest(text)}\n";
+
+    public static bool IsFromFlags(string text) => HasSignature(Normalize(text), SignatureOfFlags);
+
     /// <summary>Whether a release has shipped exactly this file, or it is signed and has not been edited since.
     /// </summary>
     public static bool IsGenerated(string text)
     {
-        text = text.ReplaceLineEndings("\n").TrimEnd() + "\n";
+        text = Normalize(text);
         return text == FindProfile(text)?.ReadRules()
             || EmbeddedFile.Read("released-rules.txt").Contains(GetDigest(text), StringComparison.Ordinal)
-            || (text.Split(Signature) is [var rules, var digest] && digest == $"{GetDigest(rules)}\n");
+            || HasSignature(text, Signature);
     }
+
+    private static string Normalize(string text) => text.ReplaceLineEndings("\n").TrimEnd() + "\n";
+
+    private static bool HasSignature(string text, string signature) =>
+        text.Split(signature) is [var rules, var digest] && digest == $"{GetDigest(rules)}\n";
 
     private static string GetDigest(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));

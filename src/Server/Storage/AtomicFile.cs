@@ -8,11 +8,11 @@ internal static class AtomicFile
     /// <exception cref="UnauthorizedAccessException">Access to the file or its directory is denied.</exception>
     public static void Write(string path, ReadOnlySpan<byte> content)
     {
-        path = File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path : path;
-        if (Path.GetFullPath(path).StartsWith("/dev/", StringComparison.Ordinal))
+        if (IsDevice(path))
         {
             throw new IOException($"{path} is a device; redirect the output instead");
         }
+        path = Resolve(path);
         var beside = path + ".new";
         try
         {
@@ -29,4 +29,11 @@ internal static class AtomicFile
             throw;
         }
     }
+
+    /// <summary>Also true for /dev/stdout, which is a link to a terminal, a file, or a pipe in /proc.</summary>
+    public static bool IsDevice(string path) =>
+        ((string[])[path, Resolve(path)]).Any(name => Path.GetFullPath(name).Split('/') is ["", "dev" or "proc", ..]);
+
+    private static string Resolve(string path) =>
+        File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path : path;
 }

@@ -10,7 +10,7 @@ internal static class DirectPages
         AlertmanagerProcess.StartAsync(
             ShippedAlerts
                 .Alertmanager(receiver.Root)
-                .Replace("group_interval: 1m", "group_interval: 20s", StringComparison.Ordinal),
+                .Replace("group_interval: 90s", "group_interval: 20s", StringComparison.Ordinal),
             TestContext.Current.CancellationToken
         );
 

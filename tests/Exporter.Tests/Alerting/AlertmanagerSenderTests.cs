@@ -62,13 +62,12 @@ public sealed class AlertmanagerSenderTests
 
     /// <summary>The first alert must be right too: an expired one would resolve that of another sender.</summary>
     [Theory]
-    [InlineData("00:05:00", "00:09:00")]
-    [InlineData("00:00:00", "00:04:00")]
-    public async Task AlertsStartAndEndByTheClockOfAlertmanager(string nowThere, string expires)
+    [InlineData("Mon, 30 Nov 2026 00:05:00", "00:05:00 00:09:00", "00:00:00 00:00:00")]
+    [InlineData("Mon, 30 Nov 2026 00:00:00", "00:00:00 00:04:00", "00:00:00 00:00:00")]
+    [InlineData("Sun, 29 Nov 2026 23:55:00", "23:55:00 00:04:00", "23:55:00 23:55:00")]
+    public async Task AnAlertFiresAndResolvesByBothClocks(string nowThere, string firing, string resolved)
     {
-        await using var server = Server(() =>
-            RawServer.Response(200, "", $"Date: Mon, 30 Nov 2026 {nowThere} GMT\r\n")
-        );
+        await using var server = Server(() => RawServer.Response(200, "", $"Date: {nowThere} GMT\r\n"));
         await using var sender = CreateSender(server.Url);
 
         await EvaluateUntilAsync(sender, () => !_bodies.IsEmpty && sender.Idle.IsCompleted, Message("a"));
@@ -76,13 +75,42 @@ public sealed class AlertmanagerSenderTests
         await EvaluateUntilAsync(sender, () => _bodies.Count == 2);
 
         Assert.Equal(
-            [$"{nowThere} {expires}", $"{nowThere} {nowThere}"],
+            [firing, resolved],
             _bodies
                 .Select(body => JsonNode.Parse(body)![0]!)
                 .Select(alert => $"{Time(alert["startsAt"])} {Time(alert["endsAt"])}")
         );
 
         static string Time(JsonNode? node) => ((string)node!)[11..19];
+    }
+
+    [Theory]
+    [InlineData(2), InlineData(3)]
+    public async Task EachBackendOfARoundRobinAddressLearnsThatAnAlertHasResolved(int backends)
+    {
+        var requests = 0;
+        var lastBodies = new string[backends];
+        await using var server = new RawServer(async connection =>
+        {
+            while (await connection.RequestAsync() is { } head)
+            {
+                var (backend, body) = (requests++ % backends, await connection.BodyAsync(head));
+                lastBodies[backend] = body == "[]" ? lastBodies[backend] : body;
+                await connection.SendAsync(RawServer.Response(200, ""));
+            }
+        });
+        await using var sender = CreateSender(server.Url);
+
+        for (var round = 0; round < 40; round++)
+        {
+            Evaluate(sender, round < 19 ? [Message("a")] : []);
+            await sender.WaitUntilIdleAsync(TestContext.Current.CancellationToken);
+        }
+
+        Assert.All(
+            lastBodies,
+            body => Assert.Contains("\"endsAt\":\"2026-11-30T00:00:00", body, StringComparison.Ordinal)
+        );
     }
 
     /// <summary>The 307 case is a redirect with an invalid Location header, as seen from a real proxy.</summary>

@@ -55,6 +55,18 @@ public sealed class CustomRulesTests : IDisposable
     }
 
     [Fact]
+    public void AnAnnotationWithTooManyActionsIsAWarning()
+    {
+        var text = string.Concat(Enumerable.Repeat("{{ $value }}", 1001));
+
+        var (_, problems) = Parse(
+            $"{Head}{OurRule}  - {{ alert: Own, expr: clustermgr_up == 0, annotations: {{ summary: '{text}' }} }}\n"
+        );
+
+        Assert.Matches("summary of Own is not rendered: .* more than 1000", Assert.Single(problems.Warnings));
+    }
+
+    [Fact]
     public void CustomAlertIsLoadedTogetherWithShippedAlerts()
     {
         var (rules, problems) = Parse($"{Head}{OurRule}  - alert: Own\n    expr: clustermgr_up == 0\n");

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Commands.Setup;
 using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web.Api;
@@ -62,6 +63,23 @@ public sealed class PeerDiscoveryTests : IDisposable
         _cluster.Kill(beside == 1 ? 2ul : 1);
         await RunUntilAsync(registry, analysis => analysis.Incidents.Any(incident => incident.Cause == "quorum_lost"));
         await registry.StopAsync();
+    }
+
+    [Fact]
+    public async Task DoctorSaysHowToRenameSidecarsWithTheSameName()
+    {
+        var (third, besideThird) = await StartAsync(3);
+        await using var _ = third;
+        var (first, registry) = await StartAsync(1, besideThird, name: "cm-3:9998");
+        await using var __ = first;
+        first.Peers.OwnUrl = new("http://here:19998/");
+
+        await RunUntilAsync(registry, analysis => registry.Sidecar!.Cluster.NameClashFix is not null);
+
+        var check = Assert.Single(ExporterChecks.CheckSidecars(ExporterDocument.CreateReport(registry, new())!));
+        Assert.StartsWith("set beside: { name: \"10.0.0.1:9998\"", check.Fix, StringComparison.Ordinal);
+        await registry.StopAsync();
+        await besideThird.StopAsync();
     }
 
     [Fact]
@@ -310,7 +328,8 @@ public sealed class PeerDiscoveryTests : IDisposable
         ClusterRegistry? neighbour = null,
         SimulatedCluster? stranger = null,
         string? storage = null,
-        bool discovers = true
+        bool discovers = true,
+        string? name = null
     )
     {
         var registry = new ClusterRegistry(
@@ -326,7 +345,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         var given = new ClusterConfig
         {
             Name = "prod",
-            Members = [new($"cm-{beside}:9998", new($"http://10.0.0.{beside}:9998"))],
+            Members = [new(name ?? $"cm-{beside}:9998", new($"http://10.0.0.{beside}:9998"))],
             Sidecar = true,
             DiscoversPeers = discovers,
         };

@@ -57,6 +57,42 @@ public sealed class ShownNumbersTests
         Assert.NotEqual(0, partition.FailedRequests.Writes);
     }
 
+    [Theory]
+    [InlineData(100, 0), InlineData(12, 4)]
+    public void NothingSaysThatAllIsWellWhileFailuresKeepReturning(int high, int low)
+    {
+        var waves = Enumerable
+            .Range(1, 5)
+            .Select(minute => $"{60 * minute} failures {high}; {(60 * minute) + 30} failures {low}");
+        using var run = new MeasuredRun($"{string.Join("; ", waves)}; 360 failures 0").PlayUntil(130);
+
+        for (var second = 134; second < 360; second += 5)
+        {
+            Assert.InRange(run.PlayUntil(second).Seconds[^1].Shown!.Series[("cluster_can_write", "")], 0, 0.5);
+            Assert.NotEmpty(run.Exporter.Analysis.Incidents);
+        }
+        Assert.Empty(run.PlayUntil(480).Exporter.Analysis.Incidents);
+        Assert.Equal(
+            150,
+            run.Incidents.Sum(incident => incident.GetWritesFailedFor()!.Value.TotalSeconds),
+            tolerance: 10
+        );
+    }
+
+    [Fact]
+    public void TheRateOfBatchesIsTheirAverage()
+    {
+        var batches = Enumerable
+            .Range(0, 4)
+            .Select(minute => $"{60 * minute} traffic 10; {(60 * minute) + 10} traffic 0");
+        using var run = new MeasuredRun(string.Join("; ", batches)).PlayUntil(230);
+
+        Assert.All(
+            run.Seconds[120..].Select(second => second.Shown?.Requests.WritesPerSecond).OfType<double>(),
+            rate => Assert.Equal(5, rate, tolerance: 0.5)
+        );
+    }
+
     [Fact]
     public void TheListOfIncidentsNamesASecondDisk()
     {

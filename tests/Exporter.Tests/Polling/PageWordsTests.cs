@@ -45,6 +45,25 @@ public sealed class PageWordsTests : SimulatedPolling
         Assert.Null(Risk.UnknownReason);
     }
 
+    [Theory]
+    [InlineData("errors in the certificate chain: NotTimeValid", "its certificate has expired")]
+    [InlineData("errors in the certificate chain: UntrustedRoot", "not from a trusted authority")]
+    [InlineData("error:0A000418:SSL routines::tlsv1 alert unknown ca", "the exporter's client certificate")]
+    [InlineData("<html><title>400 The SSL certificate error</title></html>", "the exporter's client certificate")]
+    public void ThePageNamesACertificateThatFails(string error, string advice)
+    {
+        Start(Site);
+        Network.Intercept = (request, _) =>
+            request.RequestUri!.Port != 9998 ? null
+            : error[0] == '<' ? Respond(HttpStatusCode.BadRequest, error, "text/html")
+            : throw new HttpRequestException("", new System.Security.Authentication.AuthenticationException(error));
+
+        Polled.Run(90);
+
+        Assert.Contains("certificate", Text.Title, StringComparison.Ordinal);
+        Assert.Contains(advice, Text.Advice, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void TheLastTextOfARepairedDiskDoesNotSayThatItIsBeingRepaired()
     {

@@ -64,6 +64,29 @@ public sealed class PrintedAgainTests : IDisposable
         Assert.Equal("# second", File.ReadAllText($"{_folder.Path}/own.yaml.previous.2"));
     }
 
+    [Fact]
+    public void RulesThatOnlyFlagsHaveChangedNeedNoCopy()
+    {
+        foreach (var delay in (string[])["6m", "7m"])
+        {
+            Assert.Equal(
+                (0, "", $"written to {Rules}\n"),
+                CommandOutput.Run("rules", "--profile=classic", $"--set=MemberDown.for={delay}", $"--output={Rules}")
+            );
+        }
+    }
+
+    [Fact]
+    public void APipeIsRefusedInsteadOfBeingRead()
+    {
+        using var pipe = new System.IO.Pipes.AnonymousPipeServerStream();
+
+        var (exit, _, error) = CommandOutput.Run("rules", $"--output=/dev/fd/{pipe.GetClientHandleAsString()}");
+
+        Assert.Equal(ExitCodes.Failed, exit);
+        Assert.Contains("redirect the output instead", error, StringComparison.Ordinal);
+    }
+
     /// <summary>Not even root can write to /proc/self/fd.</summary>
     [Fact]
     public void TheCopyIsTemporaryIfTheConfigurationsDirectoryIsReadOnly()

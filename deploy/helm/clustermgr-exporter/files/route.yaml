@@ -10,4 +10,4 @@ routes:
     repeat_interval: 50s
   - matchers: ['severity =~ "page|critical"']
     receiver: clustermgr-pages
-    group_interval: 30s
+    group_interval: 90s

@@ -12,7 +12,7 @@ namespace Clustermgr.Analysis.Clients;
 /// <param name="InferredWrites">Whether clients can write, based only on the members' responses.</param>
 /// <param name="Assumed">Whether they can write and read, with the canary too.</param>
 /// <param name="Writes">The same, with the recent requests too. Conditions and pages follow from this.</param>
-/// <param name="Latest">The same, with only the newest reading of requests. Views and titles show this.</param>
+/// <param name="Latest">The same, with only the newest reading of requests. Titles and the history use this.</param>
 public sealed record ClientAnalysis(
     DiskAnalysis Storage,
     ClientRequests Requests,
@@ -29,6 +29,11 @@ public sealed record ClientAnalysis(
 
     /// <summary>Whether nothing stands in the way of clients, by the newest reading.</summary>
     public bool HaveRecovered => Latest is ({ Obstacle: null } or null, { Obstacle: null } or null);
+
+    /// <summary>What gauges and views show: the newest reading, but no all-clear between two waves of failures.</summary>
+    public (ClientAnswer? Writes, ClientAnswer? Reads) Shown =>
+        (BridgeWaves(Latest.Writes, both => both.Writes), BridgeWaves(Latest.Reads, both => both.Reads));
+
     public HostAnalysis Services => Storage.Services;
     public ClusterSnapshot Snapshot => Storage.Snapshot;
 
@@ -138,6 +143,28 @@ public sealed record ClientAnalysis(
                     Where = [],
                 }
                 : answer;
+    }
+
+    private ClientAnswer? BridgeWaves(
+        ClientAnswer? latest,
+        Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind
+    )
+    {
+        var areAllUnsteady = kind((Requests.Writes, Requests.Reads)).KeepsReturning;
+        var unsteady = Requests.Counted.RemoveAll(access => !kind(Requests.GetVerdicts(access)).KeepsReturning);
+        if (latest is { Answer: not ClientCan.Yes } || (unsteady.IsEmpty && !areAllUnsteady))
+        {
+            return latest;
+        }
+        return new(ClientCan.Sometimes, latest?.Obstacle ?? WriteObstacle.Requests, latest?.Where ?? [])
+        {
+            Tried = latest?.Tried,
+            LastWorkedAt = latest?.LastWorkedAt,
+            Failing =
+            [
+                .. (unsteady.IsEmpty ? Requests.Counted : unsteady).Select(access => (access.Name, "on and off")),
+            ],
+        };
     }
 
     private static IEnumerable<AccessRecord> FindFailingWithProxy(HostAnalysis services, ClientRequests requests) =>

@@ -162,7 +162,7 @@ public sealed class ClientRequests
             || (reads.Fails && DoOthersWork(access, traffic => Classify(traffic).AnsweredReads));
     }
 
-    /// <summary>The requests per second of the newest sample, and the share that fails in the newest reading.</summary>
+    /// <summary>The requests per second of the last minute or more, and the share that fails in the newest reading.</summary>
     public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
     {
         var (perSecond, all, failed) = (0.0, 0.0, 0.0);
@@ -172,7 +172,8 @@ public sealed class ClientRequests
             var (count, length) = window.Sum(Select, Snapshot.At, length: default, RequestCount.MinFailures);
             all += count.All / Math.Max(1, length.TotalSeconds);
             failed += count.Failed / Math.Max(1, length.TotalSeconds);
-            perSecond += Select(window.Samples[^1].Traffic).All / Math.Max(1, window.Samples[^1].Length.TotalSeconds);
+            var recent = window.Sum(Select, Snapshot.At, TrafficWindow.Minute, TrafficWindow.EnoughRequests);
+            perSecond += recent.Count.All / Math.Max(1, recent.Length.TotalSeconds);
         }
         return (Measured.IsEmpty ? null : perSecond, all > 0 ? failed / all : null);
 

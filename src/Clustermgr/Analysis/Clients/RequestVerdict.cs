@@ -69,6 +69,11 @@ public sealed record RequestVerdict
             IsFresh = IsFresh || (Fails && !FailsNow && NewestReading.FailedShare < Settings.FailingShare),
         };
 
+    /// <summary>Whether one good reading is no recovery, because failures have come back after one, or have only just
+    /// dipped below the failing share.</summary>
+    internal bool KeepsReturning =>
+        (IsSustained || Fails) && (CountWaves() > 1 || NewestReading.ShowsFault(Settings.FailingShare / 2));
+
     private RequestCount NewestReading { get; init; }
 
     private PagingSettings Settings { get; init; } = PagingSettings.Default;
@@ -191,6 +196,13 @@ public sealed record RequestVerdict
         var interval = TrafficWindow.Interval.TotalSeconds;
         var elapsed = Readings is [var last, ..] ? Math.Round((at - last.To).TotalSeconds) : interval;
         return Math.Clamp(elapsed, 1, Math.Max(BurstSeconds, interval));
+    }
+
+    private int CountWaves()
+    {
+        var failing = Take(Readings, TrafficWindow.MaxReach.TotalSeconds)
+            .ConvertAll(reading => reading.Count.ShowsFault(Settings.FailingShare));
+        return failing.Where((fails, index) => fails && (index == 0 || !failing[index - 1])).Count();
     }
 
     private bool IsFailing(RequestCount count) => count.FailedShare >= Settings.FailingShare;

@@ -35,7 +35,12 @@ internal static class MemberCauses
         && !SetupCauses.Find(analysis).Any()
             ?
             [
-                new(Messages.NoMemberAnswers, Revive(analysis.Raft.Members))
+                new(
+                    analysis.Snapshot.Members.All(member => member.Outcome == Outcome.Tls)
+                        ? Messages.CertificatesFail
+                        : Messages.NoMemberAnswers,
+                    Revive(analysis.Raft.Members)
+                )
                 {
                     // A blobnode that refuses connections or is hung is a separate fault.
                     CanCause = condition =>
@@ -199,8 +204,12 @@ internal static class MemberCauses
     public static IEnumerable<Fault> FindDown(ConditionAnalysis analysis) =>
         from member in analysis.Raft.Members
         where analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)) && !IsStuck(analysis, member)
-        let timesOut = member.Record.Outcome == Outcome.Timeout
-        let what = timesOut ? Messages.IsNotResponding(member.Name) : Messages.IsDown(member.Name)
+        let what = member.Record.Outcome switch
+        {
+            Outcome.Timeout => Messages.IsNotResponding(member.Name),
+            Outcome.Tls => Messages.CertificateFails(member.Name),
+            _ => Messages.IsDown(member.Name),
+        }
         select Of(analysis.Raft, member, what, Revive([member]));
 
     /// <summary>Whether this is a sidecar that sees only its own member, and that member has no leader.</summary>
@@ -311,7 +320,12 @@ internal static class MemberCauses
             new(RemediationAction.StopMember, Names(members.Where(member => member.Http == HttpState.Hung))),
             new(RemediationAction.StartMember, Names([.. needed[HttpState.Refused], .. needed[HttpState.Hung]])),
             new(RemediationAction.PowerMember, Names(needed[HttpState.Unreachable])),
-            new(RemediationAction.ReachMember, Names(needed[HttpState.Failing])),
+            .. needed[HttpState.Failing]
+                .GroupBy(member => member.Record.Outcome == Outcome.Tls ? member.Record.Detail : null)
+                .Select(same => new RemediationStep(RemediationAction.ReachMember, Names(same))
+                {
+                    TlsFailure = same.Key,
+                }),
         ];
         return [.. steps.Where(step => !step.Targets.IsEmpty)];
     }

@@ -13,6 +13,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     internal bool IsAfterRepair { get; init; }
 
     internal bool IsInPod { get; init; }
+    internal string? TlsFailure { get; init; }
     internal bool KeepsFailing { get; init; }
 
     /// <summary>Whether all members are read-only. Since June 2026, that can come from a key which overrides their
@@ -58,6 +59,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.PowerMember => Messages.PowerMember(Names),
             RemediationAction.ConnectMember when Targets.Length == 1 => Messages.ConnectMember(Names),
             RemediationAction.ConnectMember => Messages.ConnectMembers(Names),
+            RemediationAction.ReachMember when TlsFailure is { } failure => Messages.CheckCertificate(Names, failure),
             RemediationAction.ReachMember => Messages.ReachMember(Names),
             RemediationAction.OpenMember when IsClusterWide => Messages.OpenCluster(Names),
             RemediationAction.OpenMember when Targets.Length > 1 => Messages.OpenMembers(Names),

@@ -51,4 +51,39 @@ internal static class RequestIncidents
                 ? !analysis.Clients.Requests.IsAnyDead
                 : FaultAreas.IsSymptom(incident.Cause) && !incident.IsRecovery;
     }
+
+    /// <summary>Keeps an incident on display between two waves of failures. The history does not record it.</summary>
+    public static ImmutableArray<Incident> BridgeWaves(ConditionAnalysis analysis, ImmutableArray<Incident> found)
+    {
+        var (writes, reads) = analysis.Clients.Shown;
+        if (found.Any(incident => incident.FailsClients) || (writes, reads) == analysis.Clients.Latest)
+        {
+            return found;
+        }
+
+        var services = (writes?.Failing ?? []).Concat(reads?.Failing ?? []).Select(access => access.Name).Distinct();
+        var (impact, text) = IncidentFinder.DescribeImpact(writes, reads);
+        var last = analysis.Memory.Leading is ({ FailsClients: true } past, _)
+            ? past
+            : IncidentFinder.CreateUnexplained(analysis);
+        var pause = new Incident(
+            last.Cause,
+            last.Subjects,
+            impact,
+            Titles.Create(text, Messages.FailuresReturn),
+            [
+                last.IsRecovery
+                    ? RemediationStep.Wait(Messages.WaitForClients)
+                    : new(RemediationAction.FindCause, [.. services]),
+            ],
+            Never: null,
+            Messages.FixedWritesAndReads,
+            last.Since
+        )
+        {
+            Fault = Messages.FailuresReturn,
+            IsCarriedOver = true,
+        };
+        return [.. found.Add(pause).OrderBy(incident => incident.Impact)];
+    }
 }

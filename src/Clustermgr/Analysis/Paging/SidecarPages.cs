@@ -136,11 +136,13 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
                 $"{own.Name} refuses the secret of its sidecar.",
                 "Give that sidecar auth.secret of clustermgr."
             )
-            : lost.Saying(
-                $"The quorum is lost, or only {own.Name} is down.",
-                "Its sidecar knows no other member.",
-                "Start the members that are down."
-            );
+        : own.Outcome == Outcome.Tls
+            ? lost.Saying($"The certificate check fails for {own.Name}, so the quorum is unknown.", $"{own.Detail}.")
+        : lost.Saying(
+            $"The quorum is lost, or only {own.Name} is down.",
+            "Its sidecar knows no other member.",
+            "Start the members that are down."
+        );
     }
 
     /// <summary>Only its sidecar sees that a partitioned member rejects clients, and the others overrule that sidecar's

@@ -20,7 +20,8 @@ public sealed record SidecarReport(
     string? NodeId = null,
     string? DeliveryFailure = null,
     string? PolledAt = null,
-    IReadOnlyList<string>? Access = null
+    IReadOnlyList<string>? Access = null,
+    string? NameClashFix = null
 );
 
 public sealed record PageLabels(string Page, string Subject, string Host, string DiskId)

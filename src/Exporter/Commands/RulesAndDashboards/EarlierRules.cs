@@ -11,7 +11,11 @@ internal sealed class EarlierRules(RulesFile file, string next)
     private readonly List<(string Name, string Severity)> _nextAlerts = RuleTexts.ListAlerts(next);
 
     /// <summary>Whether the file may have changes of the site that the next rules lack.</summary>
-    public bool IsChanged => file.Text != next && file.Text.Length > 0 && !RuleTexts.IsGenerated(file.Text);
+    public bool IsChanged =>
+        file.Text != next
+        && file.Text != RuleTexts.SignFlags(next)
+        && file.Text.Length > 0
+        && !RuleTexts.IsGenerated(file.Text);
 
     public string DescribeChanges()
     {

@@ -132,7 +132,13 @@ internal static class RulesCommand
                 {
                     session.Out.Write(target is null ? text : "");
                     var exit = target?.Write(text, values.Given(file)?.Text, session) ?? ExitCodes.Done;
-                    if (exit == ExitCodes.Done && config?.Rules is { } own && own != replaced && own.Text != text)
+                    if (
+                        exit == ExitCodes.Done
+                        && config?.Rules is { } own
+                        && own != replaced
+                        && own.Text != text
+                        && own.Text != RuleTexts.SignFlags(text)
+                    )
                     {
                         session.WriteError(
                             $"The exporter reads its own rules_file. Run this again with --output={ShellText.Quote(own.Path)}"

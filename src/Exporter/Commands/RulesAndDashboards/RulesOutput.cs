@@ -1,6 +1,7 @@
 using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
@@ -14,7 +15,7 @@ internal sealed class RulesOutput
     public RulesOutput(string path, ICollection<string> errors)
     {
         _path = path;
-        if (!File.Exists(path) || new FileInfo(path).Length == 0)
+        if (!File.Exists(path) || AtomicFile.IsDevice(path) || new FileInfo(path).Length == 0)
         {
             return;
         }
@@ -38,7 +39,11 @@ internal sealed class RulesOutput
     {
         try
         {
-            if (Replaced is not null && new EarlierRules(Replaced, text).IsChanged)
+            if (
+                Replaced is not null
+                && new EarlierRules(Replaced, text).IsChanged
+                && !RuleTexts.IsFromFlags(Replaced.Text)
+            )
             {
                 var beside = configFile is null ? null : Path.GetDirectoryName(Path.GetFullPath(configFile));
                 var copy =
@@ -49,7 +54,7 @@ internal sealed class RulesOutput
                     );
                 session.WriteError($"the replaced rules are in {copy}; compare the two files, and delete it");
             }
-            AtomicFile.Write(_path, Encoding.UTF8.GetBytes(text));
+            AtomicFile.Write(_path, Encoding.UTF8.GetBytes(RuleTexts.SignFlags(text)));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {

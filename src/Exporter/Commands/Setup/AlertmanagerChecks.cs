@@ -1,6 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -29,6 +30,7 @@ internal static class AlertmanagerChecks
         ExporterConfig config,
         AlertSetup alerts,
         bool getsClassicAlerts,
+        int addresses,
         CancellationToken ct
     )
     {
@@ -45,6 +47,8 @@ internal static class AlertmanagerChecks
                     status.CheckReceivers(pages),
                     status.CheckSeverity(pages),
                     status.CheckGrouping(pages),
+                    status.CheckInterval(pages),
+                    status.CheckPeers(addresses),
                     status.Yaml.Contains("slack.default.text", StringComparison.Ordinal) ? DefaultSlackText : null,
                 ];
                 checks.AddRange(found.OfType<Check>());
@@ -59,6 +63,29 @@ internal static class AlertmanagerChecks
             );
         }
         return answer.Accepted ? checks : [Fail(name, answer)];
+    }
+
+    /// <summary>Counts the addresses of the sender that has the fewest; 0 if no sender is known. The exporter posts to
+    /// each address of a name, and Prometheus to each URL.</summary>
+    public static async Task<int> CountAddressesAsync(AlertingConfig? direct, AlertSetup alerts, CancellationToken ct)
+    {
+        var own = await Task.WhenAll((direct?.Alertmanagers ?? []).Select(CountAsync));
+        int[] senders = [own.Sum(), alerts.Alertmanagers.Distinct().Count()];
+        return senders.Where(count => count > 0).DefaultIfEmpty().Min();
+
+        async Task<int> CountAsync(AlertmanagerConfig server)
+        {
+            try
+            {
+                return server.Proxy is null
+                    ? (await new NameResolver().ResolveAsync(server.Url.DnsSafeHost, ct)).Length
+                    : 1;
+            }
+            catch (SocketException)
+            {
+                return 1; // the request to that server reports the failure
+            }
+        }
     }
 
     public static Check Fail(string name, AlertDelivery answer) =>

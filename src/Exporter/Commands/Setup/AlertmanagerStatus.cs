@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Commands.Setup;
 internal sealed class AlertmanagerStatus
 {
     private const string ChildRoute =
-        """{ matchers: ['alertname=~"Clustermgr.+"'], group_by: [alertname, cluster], group_interval: 30s }""";
+        """{ matchers: ['alertname=~"Clustermgr.+"'], group_by: [alertname, cluster], group_interval: 90s }""";
 
     private readonly YamlNode _config;
     private readonly AlertRoute _root;
@@ -134,6 +134,30 @@ internal sealed class AlertmanagerStatus
         }
         return null;
     }
+
+    /// <summary>Returns a warning if pages are notified more often than their senders repeat them.</summary>
+    public Check? CheckInterval(IEnumerable<Dictionary<string, string>> pages) =>
+        pages.SelectMany(GetNotifyingRoutes).FirstOrDefault(route => route.Interval < TimeSpan.FromMinutes(1))
+            is { } hasty
+            ? Check.Warn(
+                "repeats",
+                $"the route of pages has group_interval: {DurationText.Format(hasty.Interval)}, so you are notified "
+                    + "without news, and a resolved page can fire again",
+                $"in the route to {hasty.Receiver}, set group_interval: 90s"
+            )
+            : null;
+
+    /// <summary>Returns a warning if some instances get no alerts of their own. They do not pass alerts on.</summary>
+    /// <param name="addresses">The number of addresses to which alerts are sent; 0 if that is unknown.</param>
+    public Check? CheckPeers(int addresses) =>
+        addresses > 0 && Peers.Length > addresses
+            ? Check.Warn(
+                "peers",
+                $"Alertmanager has {Peers.Length} instances, but alerts are sent to only {addresses}; "
+                    + "behind a load balancer, a resolved page can fire again",
+                "list each instance, or use a DNS name that has the addresses of all"
+            )
+            : null;
 
     /// <summary>Whether a time interval mutes the route; null if its time zone is unknown here.</summary>
     public bool? IsMuted(AlertRoute route, DateTimeOffset now)

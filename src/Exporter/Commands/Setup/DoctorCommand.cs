@@ -95,11 +95,14 @@ internal static class DoctorCommand
 
         var sendsClassic =
             loaded.Alerting is not null && BuiltInRules.Load(config, out _).Profile.Shipped == RuleProfile.Classic;
+        var addresses = await AlertmanagerChecks.CountAddressesAsync(loaded.Alerting, alerts, ct);
         foreach (var (name, client) in site.ConnectAlertmanagers(alerts.Alertmanagers, session.Time))
         {
             using (client)
             {
-                checks.Add(await AlertmanagerChecks.RunAsync(client, name, config, alerts, sendsClassic, ct));
+                checks.Add(
+                    await AlertmanagerChecks.RunAsync(client, name, config, alerts, sendsClassic, addresses, ct)
+                );
             }
         }
         if (!checks.All.Exists(check => check.Link == "alertmanager"))

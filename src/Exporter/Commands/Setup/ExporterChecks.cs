@@ -74,7 +74,11 @@ internal static class ExporterChecks
         {
             yield return Check.Fail(Sidecars, "this sidecar cannot read its member", "read its log");
         }
-        if (own.Peers.Count == 0)
+        if (own.NameClashFix is { } fix)
+        {
+            yield return Check.Warn(Sidecars, "no vote: two sidecars use the same name for their members", fix);
+        }
+        else if (own.Peers.Count == 0)
         {
             yield return Check.Skip(Sidecars, "no other member is known, so there is no vote", "try again in a minute");
         }

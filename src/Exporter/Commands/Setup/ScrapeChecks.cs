@@ -118,7 +118,7 @@ internal sealed class ScrapeChecks(
         var split = await store.QueryAsync($"{groups} and on (cluster) count by (cluster) ({groups}) > 1", ct) ?? [];
         return from name in split.SelectMany(series => series.AsObject().Select(label => label.Key)).Distinct()
             where name != "cluster"
-            select Check.Fail(
+            select Check.Warn(
                 "labels",
                 $"your scrapers add the label {name}, so exporters cannot overrule each other, and pages can be false",
                 "give that label another name in external_labels, or in the labels of the targets"

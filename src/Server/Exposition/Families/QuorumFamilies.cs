@@ -84,13 +84,14 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_can_write",
             "1 if clients can write to the cluster, 0.5 if only some writes succeed, 0 if none do.",
-            "The value comes from the canary and from the requests of real clients. If neither is "
+            "While failures keep returning, the value stays below 1 until they have been gone for two minutes. "
+                + "The value comes from the canary and from the requests of real clients. If neither is "
                 + "configured, the value is inferred from the health of members and proxies. Absent while the "
                 + "exporter cannot tell, as in a sidecar that knows no other member or has lost its network.",
             analysis =>
                 !SeesClients(analysis.Polled.Snapshot)
                     ? default
-                    : analysis.Polled.Clients.Latest.Writes?.Answer switch
+                    : analysis.Polled.Clients.Shown.Writes?.Answer switch
                     {
                         null => default(double?),
                         ClientCan.Yes => 1,

@@ -48,7 +48,7 @@ internal sealed record ExporterDocument(
     /// <summary>Returns null unless this exporter is a sidecar.</summary>
     public static SidecarReport? CreateReport(ClusterRegistry registry, AlertingTelemetry alerting)
     {
-        if (registry.Sidecar is not { Cluster.OwnMember: { } own, Publication.Analysis: var analysis })
+        if (registry.Sidecar is not { Cluster.OwnMember: { } own, Publication.Analysis: var analysis } poller)
         {
             return null;
         }
@@ -65,7 +65,8 @@ internal sealed record ExporterDocument(
             member.Up ? $"{member.NodeId}" : null,
             alerting.DeliveryFailure,
             JsonText.FormatTime(snapshot.WallClockAt),
-            [.. new SidecarPages(snapshot).Access]
+            [.. new SidecarPages(snapshot).Access],
+            poller.Cluster.NameClashFix
         );
     }
 }

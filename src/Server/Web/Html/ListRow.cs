@@ -35,7 +35,7 @@ internal static class ListRow
             "writes",
             ReportColumn.From(UiMessages.ClientsCanWrite),
             Descending: true,
-            status => SortValue.From((int?)status.Analysis.Clients.Latest.Writes?.Answer)
+            status => SortValue.From((int?)status.Analysis.Clients.Shown.Writes?.Answer)
         ),
         new(
             "leader",
@@ -111,8 +111,8 @@ internal static class ListRow
                 Match = DescribeMatch(status, words),
             },
             HtmlText.Highlight(
-                analysis.Clients.Latest.Writes?.Obstacle is not null,
-                HtmlText.OrUnknown(analysis.Clients.Latest.Writes?.Word)
+                analysis.Clients.Shown.Writes?.Obstacle is not null,
+                HtmlText.OrUnknown(analysis.Clients.Shown.Writes?.Word)
             ),
             Leader(analysis.Raft.DescribeLeader()),
             HtmlText.Highlight(up < members, UiMessages.PartOf(up, members)),

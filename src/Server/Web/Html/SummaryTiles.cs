@@ -30,8 +30,8 @@ internal static class SummaryTiles
         var reads = analysis.Snapshot.LinearizableReadUp;
         var quorum = HtmlText.OrUnknown(reads, ok => ok ? Message.ForState("ok") : UiMessages.Failing);
         return Markup.Join([
-            Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Latest.Writes),
-            analysis.Clients.Latest.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
+            Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Shown.Writes),
+            analysis.Clients.Shown.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
             Requests(analysis.Clients.Requests),
             Leader(analysis.Raft.DescribeLeader()),
             Tile(UiMessages.MembersUp, UiMessages.PartOf(up, members), null, up < members),

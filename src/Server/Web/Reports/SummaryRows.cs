@@ -22,14 +22,14 @@ internal static class SummaryRows
     {
         var snapshot = analysis.Snapshot;
         var isBlind = !snapshot.Members.Any(member => member.Up);
-        if (analysis.Clients.Latest.Writes is not null || !isBlind)
+        if (analysis.Clients.Shown.Writes is not null || !isBlind)
         {
             yield return (
                 "writes",
-                analysis.Clients.Latest.Writes is { } writes ? Describe(writes, snapshot) : NotKnown
+                analysis.Clients.Shown.Writes is { } writes ? Describe(writes, snapshot) : NotKnown
             );
         }
-        if (analysis.Clients.Latest.Reads is { } reads)
+        if (analysis.Clients.Shown.Reads is { } reads)
         {
             yield return ("reads", Describe(reads, snapshot));
         }

@@ -24,13 +24,34 @@ public sealed class RouteCheckTests
         Assert.Matches("different clusters .* 7d", WithRoutes(routes).CheckGrouping(GetPages("compact"))?.Detail);
     }
 
+    [Theory]
+    [InlineData("30s", "warning"), InlineData("1m", null)]
+    public void AGroupIntervalBelowAMinuteIsAWarning(string interval, string? expected) =>
+        Assert.Equal(
+            expected,
+            WithRoutes($"{{ group_interval: {interval} }}").CheckInterval(GetPages("compact"))?.Status
+        );
+
+    [Theory]
+    [InlineData(1, "warning"), InlineData(2, null)]
+    public void MoreInstancesThanAddressesAreAWarning(int addresses, string? expected)
+    {
+        var status = JsonElement.Parse(
+            """
+            { "config": { "original": "route: {}" }, "cluster": { "name": "a", "peers": [{ "name": "a" }, { "name": "b" }] } }
+            """
+        );
+
+        Assert.Equal(expected, new AlertmanagerStatus(status).CheckPeers(addresses)?.Status);
+    }
+
     [Fact]
     public void TheExampleHasTheClassicRoutesAndARouteForPowerOutageHasNot()
     {
         var (example, pages) = (Parse(AlertFiles.Text("alerts/alertmanager.example.yaml")), GetPages("classic"));
 
         Assert.True(example.HasClassicRoutes(pages));
-        Assert.Null(example.CheckGrouping(pages) ?? example.CheckSeverity(pages));
+        Assert.Null(example.CheckGrouping(pages) ?? example.CheckSeverity(pages) ?? example.CheckInterval(pages));
         Assert.False(WithRoutes("{ matchers: [alertname=PowerOutage] }").HasClassicRoutes(pages));
     }
 
