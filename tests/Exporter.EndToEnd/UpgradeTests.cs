@@ -6,13 +6,7 @@ public sealed class UpgradeTests
 {
     private static readonly string[] Versions = ["1.5.0", "1.6.0", "1.7.0"];
 
-    private static readonly string[] Documents =
-    [
-        "deploy-reference.md",
-        "runbooks.md",
-        "zh/runbooks.md",
-        "alerting.md",
-    ];
+    private static readonly string[] Documents = ["upgrading.md", "runbooks.md", "zh/runbooks.md", "alerting.md"];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 

@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 public sealed class RestartedExporterTests
 {
     /// <summary>Incidents in which a restart moves pages, because the new process must measure again. Each of their
-    /// pages must still fire. See Limits in deploy-reference.md.</summary>
+    /// pages must still fire. See docs/limits.md.</summary>
     private static readonly ImmutableArray<string> NeedEarlierProbes =
     [
         "a-host-is-dead-and-for-a-while-no-client-can-write",

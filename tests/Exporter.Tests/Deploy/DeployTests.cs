@@ -179,5 +179,8 @@ public sealed partial class DeployTests
     [GeneratedRegex("""(?<![\w/.-])((?:deploy|alerts|dashboards)/[\w/.-]*\w)""")]
     private static partial Regex Named();
 
-    private static string Documents => AlertFiles.Text("docs/deploy.md") + AlertFiles.Text("docs/deploy-reference.md");
+    private static string Documents =>
+        AlertFiles.Text("docs/deploy.md")
+        + AlertFiles.Text("docs/deploy-reference.md")
+        + AlertFiles.Text("docs/sidecars.md");
 }
