@@ -30,6 +30,9 @@ internal static class WebPaths
         "alerting-reference.md",
         "alerting-classic.md",
         "metrics.md",
+        "sidecars.md",
+        "upgrading.md",
+        "limits.md",
     ];
 
     public static readonly ImmutableArray<string> All =
@@ -54,6 +57,9 @@ internal static class WebPaths
         "/alerting-reference.md",
         "/alerting-classic.md",
         "/metrics.md",
+        "/sidecars.md",
+        "/upgrading.md",
+        "/limits.md",
         "/operations.md",
     ];
 

@@ -229,6 +229,8 @@ public sealed partial class RunbookTests
     [InlineData("docs/alerting.md")]
     [InlineData("docs/alerting-reference.md")]
     [InlineData("docs/alerting-classic.md")]
+    [InlineData("docs/sidecars.md")]
+    [InlineData("docs/limits.md")]
     public void EveryFileThatIsLinkedExists(string document) =>
         Assert.All(
             FileLink().Matches(AlertFiles.Text(document)),
@@ -244,6 +246,8 @@ public sealed partial class RunbookTests
     [InlineData("docs/alerting.md")]
     [InlineData("docs/alerting-reference.md")]
     [InlineData("docs/alerting-classic.md")]
+    [InlineData("docs/sidecars.md")]
+    [InlineData("docs/limits.md")]
     [InlineData("alerts/prometheus.example.yaml")]
     [InlineData("alerts/alertmanager.example.yaml")]
     public void SeriesAndAlertsMentionedInDocumentsExist(string document)

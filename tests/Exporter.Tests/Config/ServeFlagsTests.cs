@@ -300,6 +300,9 @@ public sealed class ServeFlagsTests
                             or "/alerting-reference.md"
                             or "/alerting-classic.md"
                             or "/operations.md"
+                            or "/sidecars.md"
+                            or "/upgrading.md"
+                            or "/limits.md"
                         ),
                     TelemetryPath.Validate(path).Length > 0
                 )

@@ -275,7 +275,8 @@ public sealed partial class StatusPageTests
             Addresses().Matches(page),
             address =>
                 Assert.Matches(
-                    @"^(\./|\?|#|assets/|api/|runbooks|(alerting(-reference|-classic)?|metrics|operations)\.md)",
+                    @"^(\./|\?|#|assets/|api/|runbooks|"
+                        + @"(alerting(-reference|-classic)?|metrics|operations|sidecars|upgrading|limits)\.md)",
                     address.Groups[1].Value
                 )
         );
