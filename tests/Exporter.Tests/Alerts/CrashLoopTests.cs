@@ -122,7 +122,8 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
                         "120+300*2 service PROXY off; 140+300*2 service PROXY on",
                         "120+300*2 service ACCESS off; 140+300*2 service ACCESS on",
                         "120 kill 1; 150 start 1; 210 kill 2; 240 start 2; 300 kill 3; 330 start 3; "
-                            + "400 service PROXY off z0; 408 service PROXY on z0; 450 service PROXY off z1; 458 service PROXY on z1; "
+                            + "400 service PROXY off z0; 408 service PROXY on z0; "
+                            + "450 service PROXY off z1; 458 service PROXY on z1; "
                             + "500 service PROXY off z2; 508 service PROXY on z2; 550 host 1 off; 580 host 1 on",
                         "120+720*2 host 1 off; 480+720*2 host 1 on; 120+720*2 kill 3; 480+720*2 start 3",
                         "120+240*6 kill leader; 180+240*6 start all",
