@@ -122,8 +122,8 @@ public sealed class DiskPlanner(DiskChangeRequest order, Func<string, string> ca
     {
         await view.RefreshAsync(ct);
         var listed = order.IsOfShardnode is true
-            ? await view.Collector.Disks.ListOfShardnodesAsync(ct)
-            : await view.Collector.Disks.ListInUseAsync(targets[0].Disk.Host, ct);
+            ? await view.Collector.DiskQueries.ListOfShardnodesAsync(ct)
+            : await view.Collector.DiskQueries.ListInUseAsync(targets[0].Disk.Host, ct);
         if (listed is not { } disks)
         {
             return new(false, "the disks cannot be listed");

@@ -35,7 +35,7 @@ public sealed record DiskSurvey(
     {
         var collector = view.Collector;
         var shardnodes = view.Analysis.Snapshot.Members.Any(member => member.Reading?.Shardnodes?.Idcs.IsEmpty is false)
-            ? await collector.Disks.ListOfShardnodesAsync(ct)
+            ? await collector.DiskQueries.ListOfShardnodesAsync(ct)
             : [];
         var isHeard = await collector.Services.CollectAsync(ct);
         var inventory = await collector.NormalDisks.ListDisksAsync(ScanShare.Urgent, _ => { }, ct);

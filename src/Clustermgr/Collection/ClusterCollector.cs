@@ -22,6 +22,8 @@ public sealed class ClusterCollector(
 
     public DiskCollector Disks => field ??= new(this);
 
+    public DiskQueries DiskQueries => field ??= new(this);
+
     public NormalDiskCollector NormalDisks => field ??= new(this);
 
     public ServiceCollector Services => field ??= new(this);

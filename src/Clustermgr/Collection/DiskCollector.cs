@@ -10,6 +10,7 @@ using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Polls the disks that are not normal, and the progress of their repairs and drops.</summary>
 public sealed class DiskCollector(ClusterCollector cluster)
 {
     /// <summary>The maximum number of disks whose units are counted per round; each disk costs one request.</summary>
@@ -22,11 +23,11 @@ public sealed class DiskCollector(ClusterCollector cluster)
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var lists = new Dictionary<DiskState, DiskList>();
-        var round = CreateRound();
+        var round = new ReadRound(cluster, Endpoint.Disks);
         var kinds = DiskStates.Listed;
         foreach (var kind in kinds)
         {
-            var (outcome, list) = await ReadDiskListAsync(
+            var (outcome, list) = await DiskListReader.ReadAsync(
                 kind,
                 round,
                 (client, from) => client.ListDisksAsync(kind, from, ct)
@@ -136,56 +137,6 @@ public sealed class DiskCollector(ClusterCollector cluster)
         await CollectActiveVolumesAsync(round, ct);
     }
 
-    /// <summary>Lists shardnode disks in all states but dropped. Returns null if a list is incomplete.</summary>
-    public async Task<ImmutableArray<ListedDisk>?> ListOfShardnodesAsync(CancellationToken ct)
-    {
-        var disks = new List<ListedDisk>();
-        var round = CreateRound();
-        foreach (var kind in (DiskState[])[DiskState.Normal, DiskState.Broken, DiskState.Repairing, DiskState.Repaired])
-        {
-            var (_, list) = await ReadDiskListAsync(
-                kind,
-                round,
-                (client, from) => client.ListShardnodeDisksAsync(kind, from, ct)
-            );
-            if (list is not { Truncated: false })
-            {
-                return null;
-            }
-
-            disks.AddRange(list.Rows.Select(disk => new ListedDisk(disk, kind, IsExpired: false)));
-        }
-        return [.. disks];
-    }
-
-    /// <summary>Lists a blobnode's normal, read-only and dropping disks. Returns null if a request fails.</summary>
-    public async Task<ImmutableArray<ListedDisk>?> ListInUseAsync(string host, CancellationToken ct)
-    {
-        var round = CreateRound();
-        var dropping = await round.AskAsync(client => client.ListDisksAsync(DiskState.Dropping, 0, ct));
-        var normal = await round.AskAsync(client => client.ListNormalDisksAsync(host, ct));
-        if (dropping?.Value is not { } dropped || normal?.Value is not { } all)
-        {
-            return null;
-        }
-        return
-        [
-            .. all.Disks.Select(disk => new ListedDisk(
-                disk,
-                dropped.Disks.Any(droppingDisk => droppingDisk.Id == disk.Id) ? DiskState.Dropping
-                    : disk.Readonly ? DiskState.Readonly
-                    : DiskState.Normal,
-                IsExpired: false
-            )),
-        ];
-    }
-
-    /// <summary>Counts the volume units on a disk. Returns null if the request fails.</summary>
-    public async Task<int?> CountUnitsAsync(ulong disk, CancellationToken ct) =>
-        (await CreateRound().AskAsync(client => client.ListUnitsAsync(disk, ct)))?.Value?.Units.Length;
-
-    private ReadRound CreateRound() => new(cluster, Endpoint.Disks);
-
     /// <summary>If disk drops have stalled, lists the active volumes: a volume held by a proxy cannot be
     /// moved.</summary>
     private async Task CollectActiveVolumesAsync(ReadRound round, CancellationToken ct)
@@ -216,37 +167,6 @@ public sealed class DiskCollector(ClusterCollector cluster)
                 client => client.ListJobsAsync(disk.Task, disk.Disk, ct),
                 (before, jobs, _) => before.ApplyJobs(disk.Disk, jobs)
             );
-        }
-    }
-
-    private static async Task<(Outcome?, DiskList?)> ReadDiskListAsync(
-        DiskState kind,
-        ReadRound round,
-        Func<ClustermgrClient, ulong, Task<Answer<DiskBatch>>> readBatch
-    )
-    {
-        var rows = ImmutableArray.CreateBuilder<DiskReading>();
-        ulong marker = 0;
-        var markers = new HashSet<ulong>();
-        var cuts = 0;
-        while (true)
-        {
-            var from = marker;
-            var answer = await round.AskAsync(client => readBatch(client, from));
-            if (answer is not { Value: { } batch, At: var at })
-            {
-                return (answer?.Outcome, null);
-            }
-            rows.AddRange(batch.Disks);
-            cuts += batch.Cuts;
-            // Even the last batch has a marker, so only an empty batch ends the list. A repeated marker would loop
-            // forever, so the list is then reported as truncated.
-            var ended = kind == DiskState.Dropping || batch.Disks.IsEmpty;
-            if (ended || rows.Count > Thresholds.MaxListedDisks || !markers.Add(batch.Marker))
-            {
-                return (Outcome.Ok, new DiskList(at, rows.DrainToImmutable(), !ended) { Cuts = cuts });
-            }
-            marker = batch.Marker;
         }
     }
 }

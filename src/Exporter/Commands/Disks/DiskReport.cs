@@ -36,7 +36,7 @@ internal sealed record DiskReport(
     )
     {
         var id = listed.Disk.Id;
-        var units = await collector.Disks.CountUnitsAsync(id, ct);
+        var units = await collector.DiskQueries.CountUnitsAsync(id, ct);
 
         var analysis = collector.State.Analysis;
         var snapshot = analysis.Snapshot;
