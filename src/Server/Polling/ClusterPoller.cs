@@ -54,7 +54,7 @@ internal sealed class ClusterPoller(
     private async Task CollectStatAsync(int member, TaskCompletionSource firstResponses, CancellationToken ct)
     {
         await collector.CollectStatAsync(member, ct);
-        publication.FlushChanges();
+        publication.Log.LogSuppressed();
         if (PolledOnce || (Publication.Analysis.Raft.Leader is not null && MajorityIsUp))
         {
             firstResponses.TrySetResult();

@@ -1,9 +1,6 @@
 using System.Numerics;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
-using Clustermgr.Formatting;
-using Clustermgr.Sources.Hosts;
-using ClustermgrExporter.Access;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Polling.Saved;
@@ -29,18 +26,13 @@ internal sealed class ClusterRegistry(
     /// <summary>In a large fleet, clusters are polled in batches this far apart, which saves wake-ups.</summary>
     private static readonly TimeSpan PhaseStep = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Fewer unreachable clusters than this may just share a rack, so the exporter's network is not
-    /// blamed.</summary>
-    private const int MinUnreachableClusters = 3;
-
     private readonly PollScheduler _scheduler = new(time, log);
     private readonly CollectorFactory _collectors = new(time, requestObserver + RequestLog.CreateObserver(log));
-    private readonly EventSequence _events = new();
 
     /// <summary>Held while new pollers copy the state of the old ones, which must not change until they are
     /// replaced.</summary>
     private readonly Lock _replacing = new();
-    private volatile PartitionCheck? _partitionCheck;
+
     private volatile OrderedDictionary<string, RunningPoller> _pollers = [];
 
     public IEnumerable<ClusterPoller> Clusters => _pollers.Values.Select(polled => polled.Poller);
@@ -52,28 +44,9 @@ internal sealed class ClusterRegistry(
             .DefaultIfEmpty(new ExporterConfig { Clusters = [] }.PollInterval)
             .Max();
 
-    /// <summary>Whether most clusters became unreachable within one minute, which suggests that the exporter itself is
-    /// partitioned. Cached for a second, because every unreachable cluster checks this after every poll.</summary>
-    public bool IsPartitioned
-    {
-        get
-        {
-            var now = time.GetTimestamp();
-            if (_partitionCheck is { } known && time.GetElapsedTime(known.At, now) < TimeSpan.FromSeconds(1))
-            {
-                return known.Holds;
-            }
-            var clusters = Clusters.Select(poller => poller.Publication.Snapshot).ToList();
-            var unreachableSince = clusters
-                .Where(cluster => cluster.Members.All(member => member is { Up: false, Since: not null }))
-                .Select(cluster => cluster.Members.Max(member => member.Since!.Value))
-                .ToList();
-            var newest = unreachableSince.DefaultIfEmpty().Max();
-            var together = unreachableSince.Count(since => newest - since <= TimeSpan.FromMinutes(1));
-            _partitionCheck = new(now, together >= MinUnreachableClusters && together * 2 > clusters.Count);
-            return _partitionCheck.Holds;
-        }
-    }
+    public PartitionDetector Partition => field ??= new(() => Clusters, time);
+
+    public EventSequence EventSequence { get; } = new();
 
     public IncidentArchive Incidents { get; } = new(time);
 
@@ -84,51 +57,27 @@ internal sealed class ClusterRegistry(
 
     public SiteLinks Links { get; private set; } = new();
 
-    /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>
-    public IEnumerable<(string Problem, string Reason)> FindProblems() =>
-        Clusters
-            .SelectMany(poller => poller.Publication.Snapshot.Hosts.Suspects)
-            .Where(host => host is { ExpiredSince: null, Probes.Verdict: ProbeOutcome.LocalFailure })
-            .Select(host => ("probes", $"Hosts cannot be probed: {host.Probes.LocalReason}"))
-            .Distinct();
-
     /// <summary>The cluster on one of whose hosts this exporter runs; null in a central exporter.</summary>
     public ClusterPoller? Sidecar => Clusters.FirstOrDefault(poller => poller.Cluster.OwnMember is not null);
 
     public ClusterPoller? Find(string name) => _pollers.GetValueOrDefault(name)?.Poller;
 
-    /// <summary>Returns false if no cluster has that name.</summary>
-    public bool TryRaiseTestPage(string cluster, string subject)
+    /// <summary>Changes a poller's state so that a concurrent reload cannot lose the change. Returns false if no
+    /// cluster has that name.</summary>
+    public bool TryChange(string cluster, Action<ClusterPoller> change)
     {
         lock (_replacing)
         {
-            var poller = Find(cluster);
-            poller?.RaiseTestPage(subject);
-            return poller is not null;
+            if (Find(cluster) is not { } poller)
+            {
+                return false;
+            }
+            change(poller);
+            return true;
         }
     }
-
-    /// <param name="listing">A hint on where to find all cluster names, shown if no name is similar.</param>
-    public string DescribeUnknown(string name, string listing) =>
-        $"no cluster {Quoted.From(name)} is configured"
-        + WordSuggestion.Hint(name, Clusters.Select(poller => poller.Cluster.Name), listing);
 
     public ImmutableArray<ClusterStatus> Statuses => [.. Clusters.Select(poller => poller.Publication.Status)];
-
-    /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>
-    public ImmutableArray<ClusterEvent> Events(ClusterPoller? selected, ulong after, int limit)
-    {
-        lock (_events.Gate)
-        {
-            return
-            [
-                .. (selected is null ? Clusters : [selected])
-                    .SelectMany(poller => poller.Publication.History.Events(after))
-                    .OrderByDescending(entry => entry.Id)
-                    .Take(limit),
-            ];
-        }
-    }
 
     /// <summary>Starts pollers for new clusters, restarts changed ones and stops removed ones. A cluster keeps its
     /// state if it keeps its name and most of its members.</summary>
@@ -245,7 +194,7 @@ internal sealed class ClusterRegistry(
         start = Restored.FirstOrDefault(saved => saved.Cluster == cluster.Name)?.Restore(start) ?? start;
         var history = continues
             ? before!.Publication.History
-            : new ClusterHistory(cluster.Name, _events, Incidents.GetRecorder(cluster.Name));
+            : new ClusterHistory(cluster.Name, EventSequence, Incidents.GetRecorder(cluster.Name));
         history.Incidents.MaxInterval = (2 * config.PollInterval) + config.Timeout;
         var publication = new ClusterPublication(start, history, new ChangeLog(log, cluster.Name, _collectors.Clock))
         {
@@ -259,32 +208,19 @@ internal sealed class ClusterRegistry(
             publication.Publish,
             connections.Canary
         );
-        collector.State.UsePartitionCheck(() => IsPartitioned);
+        collector.State.UsePartitionCheck(() => Partition.IsPartitioned);
         var poller = new ClusterPoller(cluster, config, collector, publication, _scheduler, time);
         var stop = new CancellationTokenSource();
+        var polls = poller.RunAsync(phase, stop.Token);
         var canaries =
             connections.Canary is { } access && cluster.Canary is { } canary
-                ? canary.Access.Select(address =>
-                    RunCanaryAsync(
-                        new(address, canary, access, collector.State, _collectors.Clock, time),
-                        canary.Interval,
-                        phase,
-                        stop.Token
-                    )
+                ? new CanaryPoller(canary, access, collector.State, _collectors.Clock, _scheduler, time).RunAsync(
+                    phase,
+                    stop.Token
                 )
-                : [];
-        var running = Task.WhenAll([poller.RunAsync(phase, stop.Token), .. canaries]);
+                : Task.CompletedTask;
+        var running = Task.WhenAll(polls, canaries);
         return new RunningPoller(poller, connections, stop, running);
-    }
-
-    /// <summary>Runs the canary against an access service until cancelled, then deletes its test blobs.</summary>
-    private async Task RunCanaryAsync(Canary canary, TimeSpan interval, PollPhase phase, CancellationToken ct)
-    {
-        await Task.WhenAll(
-            _scheduler.RunAsync(interval, phase.Offset, canary.TryAsync, ct, phase.Since),
-            _scheduler.RunAsync(interval / 5, phase.Offset, canary.ProbeAsync, ct, phase.Since)
-        );
-        await canary.CleanUpAsync();
     }
 
     /// <summary>Derives a cluster's poll offset from a hash of its name, so that it is stable across
@@ -307,9 +243,6 @@ internal sealed class ClusterRegistry(
         }
     }
 
-    /// <summary>The cached result of <see cref="IsPartitioned"/>, with the timestamp of its computation.</summary>
-    private sealed record PartitionCheck(long At, bool Holds);
-
     private sealed record RunningPoller(
         ClusterPoller Poller,
         Transports Connections,
@@ -321,7 +254,7 @@ internal sealed class ClusterRegistry(
         {
             await Stop.CancelAsync();
             await Running;
-            Poller.Publication.Close();
+            Poller.Publication.Log.LogSuppressed(isFinal: true);
             Connections.Dispose();
             Stop.Dispose();
         }

@@ -85,7 +85,7 @@ internal sealed class StatusEndpoint(
     {
         var alerting = exporter.Telemetry.Alerting;
         return Markup.Join([
-            registry.IsPartitioned ? Notice(UiMessages.ExporterPartitioned, "notice page") : null,
+            registry.Partition.IsPartitioned ? Notice(UiMessages.ExporterPartitioned, "notice page") : null,
             exporter.Telemetry.Config.LastReloadSuccessful ? null : Notice(UiMessages.ReloadFailed),
             alerting.Failure is { Length: > 0 } failure ? Notice(UiMessages.CannotEvaluate(failure)) : null,
             .. alerting.ClockWarnings.Select(clock => Tag.Paragraph("notice", $"{clock.Key}: {clock.Value}.")),

@@ -34,7 +34,7 @@ internal sealed class TestPageEndpoint(ServerOptions options, ClusterRegistry re
             );
         }
         var name = $"{context.Request.Query["cluster"]}";
-        if (!registry.TryRaiseTestPage(name, GetSubject(id)))
+        if (!registry.TryChange(name, poller => poller.RaiseTestPage(GetSubject(id))))
         {
             return RefuseAsync(StatusCodes.Status404NotFound, registry.DescribeUnknown(name, ApiEndpoints.Clusters));
         }

@@ -9,7 +9,7 @@ public sealed class ReloadedTestPageTests
         var clock = new ObservedClock();
         var registry = new ClusterRegistry(_ => new ScriptedMembers(clock.Inner), clock, new RecordedLog().Logger);
         await registry.ApplyAsync(new() { Clusters = [PollingFixture.Cluster("prod", "abc")] });
-        var request = new Thread(() => registry.TryRaiseTestPage("prod", "0a1b"));
+        var request = new Thread(() => registry.TryChange("prod", poller => poller.RaiseTestPage("0a1b")));
         // The new poller creates its timers after it has copied the state of the old one.
         clock.BeforeNextTimer = () =>
         {

@@ -1,0 +1,80 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Paging;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Verdicts;
+
+namespace ClustermgrExporter.Polling;
+
+/// <summary>Records each change of a cluster in its history and in the log. Not safe for concurrent calls.</summary>
+internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory history, ChangeLog log)
+{
+    private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
+
+    private ClusterAnalysis _analysis = start;
+    private PageList _paged = start.Memory.Paging;
+    private bool _hasChanged = true;
+    private DateTimeOffset? _unobservedSince;
+
+    /// <summary>The alerts that were recorded last.</summary>
+    public AlertList? Alerts { get; set; }
+
+    public void Record(ClusterAnalysis before, ClusterAnalysis after)
+    {
+        var found = ClusterChanges.Between(before, after);
+        if ((after.Snapshot.At - _unobservedSince)?.Duration() >= Round)
+        {
+            ObserveClients();
+        }
+        _analysis = after;
+        Add(found);
+        _unobservedSince ??= after.Snapshot.At;
+        var isNews = found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;
+        _hasChanged |= isNews;
+        if (isNews || before.Snapshot.Canaries != after.Snapshot.Canaries)
+        {
+            ObserveClients();
+        }
+        history.Add(after);
+    }
+
+    public void Record(AlertList alerts)
+    {
+        ObserveClients();
+        var paged = _analysis.Paging with { Open = [.. _analysis.Paging.Open.Where(alerts.Delivers)] };
+        Add(AlertChanges.Between(Alerts, alerts));
+        Add(AlertChanges.Between(_paged, paged));
+        (Alerts, _paged) = (alerts, paged);
+        history.Incidents.Record(_analysis, alerts, history);
+    }
+
+    /// <summary>Returns whether a member, the leader, a disk or a task switch has changed since the last
+    /// call.</summary>
+    public bool TakeChanged()
+    {
+        ObserveClients();
+        return Interlocked.Exchange(ref _hasChanged, false);
+    }
+
+    /// <summary>Records whether clients can write and read. That runs most stages of the analysis, so routine responses
+    /// that arrive together are observed once.</summary>
+    private void ObserveClients()
+    {
+        if (_unobservedSince is not null && _analysis.Snapshot.PolledOnce)
+        {
+            _unobservedSince = null;
+            history.MarkGaps(_analysis);
+            var found = history.Incidents.Observe(_analysis);
+            Add(found);
+            _hasChanged |= !found.IsEmpty;
+        }
+    }
+
+    private void Add(IEnumerable<ClusterChange> found)
+    {
+        foreach (var change in found)
+        {
+            history.Add(change, _analysis.Snapshot.At - change.Age);
+            log.LogChange(change);
+        }
+    }
+}
