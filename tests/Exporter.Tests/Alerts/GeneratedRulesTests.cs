@@ -25,9 +25,16 @@ public sealed class GeneratedRulesTests
     [Fact]
     public void TheClassicFileIsGeneratedFromItsSources()
     {
-        var sources =
-            AlertFiles.Text("alerts/source/classic-pages.yaml") + AlertFiles.Text("alerts/source/tickets.yaml");
+        string[] parts = ["shared", "classic-pages", "tickets"];
+        var sources = string.Concat(parts.Select(part => AlertFiles.Text($"alerts/source/{part}.yaml")));
+        var anchorsAndRules = Regex.Replace(sources, "(?m)^##.*\n", "").Split("\n\n", 2);
 
-        GoldenFile.AssertMatches(AlertFiles.Rules, Regex.Replace(sources, "(?m)^##.*\n", ""));
+        var rules = anchorsAndRules[1];
+        foreach (Match anchor in Regex.Matches(anchorsAndRules[0], @"(?m)(?<=^- )&(?<name>\w+).*(\n .*)*"))
+        {
+            rules = new Regex($@"(?m)\*{anchor.Groups["name"]}$").Replace(rules, _ => anchor.Value, count: 1);
+        }
+
+        GoldenFile.AssertMatches(AlertFiles.Rules, rules);
     }
 }
