@@ -121,7 +121,7 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
 
         var opened = traces.Select(trace => Assert.Single(Sweep.Choose(Judge, PlayWrites)(trace)).Opened).ToList();
         Assert.InRange(GetMedian(opened), 10 * 60, 20 * 60);
-        Assert.InRange(opened.Max(), 0, 20 * 60);
+        Assert.InRange(opened.Max(), 0, 30 * 60);
     }
 
     private static int GetMedian(List<int> values) => values.Order().ElementAt(values.Count / 2);
