@@ -3,14 +3,66 @@ namespace ClustermgrExporter.Tests.Exposition;
 /// <summary>Generates docs/metrics.md from the metric catalogue.</summary>
 internal static class CatalogueMarkdown
 {
+    /// <summary>The gauges that most users look for, without their prefix.</summary>
+    private static readonly string[] Essentials =
+    [
+        "up",
+        "raft_state",
+        "raft_has_leader",
+        "raft_term",
+        "raft_commit_index",
+        "raft_applied_index",
+        "raft_peer_active",
+        "raft_peer_lag_entries",
+        "cluster_quorum_margin",
+        "space_total_bytes",
+        "space_used_bytes",
+        "space_free_bytes",
+        "space_writable_bytes",
+        "disks",
+        "disks_out_of_service",
+        "volumes",
+        "volumes_allocatable",
+        "volumes_degraded",
+        "worst_volume_units_left",
+        "task_switch",
+        "cluster_can_write",
+    ];
+
+    /// <summary>Notes that many families share. Each stands once above the table of those families.</summary>
+    private static readonly string[] SharedNotes =
+    [
+        "Absent while no member answers as leader.",
+        "Absent before the member's first answer, and when its last answer is stale.",
+    ];
+
+    /// <summary>The first family of each section, which lasts until the next one.</summary>
+    private static readonly Dictionary<string, string> Sections = new(StringComparer.Ordinal)
+    {
+        ["clustermgr_up"] = "Members",
+        ["clustermgr_raft_state"] = "Raft and peers",
+        ["clustermgr_space_total_bytes"] = "Space and disks",
+        ["clustermgr_volumes"] = "Volumes and chunks",
+        ["clustermgr_task_switch"] = "Tasks and services",
+        ["clustermgr_cluster_info"] = "Quorum and clients",
+        ["clustermgr_condition"] = "Conditions and alerts",
+    };
+
     /// <param name="exporterSeries">The metrics about the exporter itself.</param>
     public static void Write(TextWriter to, IEnumerable<Family> exporterSeries)
     {
+        to.Write("# Metrics\n\n## The main gauges\n\n| series | meaning |\n|---|---|\n");
+        foreach (var name in Essentials)
+        {
+            var family = Catalogue.Families.Single(family => family.Name == $"clustermgr_{name}");
+            to.Write($"| {family.Name} | {Cell(family.Help)} |\n");
+        }
         to.Write(
             """
-            # Metrics
 
-            This lists every series of `/metrics`. A test generates it from the exporter's source.
+            ## How to read the reference
+
+            The tables below list every series of `/metrics`. A test generates them from the exporter's source.
 
             **An unknown value is absent, never 0.** When a poll fails, `clustermgr_up` becomes 0, and the member's
             other series keep their last value. After `stale_after` failed polls in a row (default: 3), that value is
@@ -45,24 +97,48 @@ internal static class CatalogueMarkdown
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`
             header. A series whose name ends in `_info` is a gauge that always has the value 1.
 
-            A healthy cluster has about 400 samples. Each faulty disk adds up to ten, and the lists of disks and hosts are
-            limited, so a cluster stays below 10,000. Give a `sample_limit` that many for each cluster.
+            Each faulty disk adds up to ten samples to [those of a healthy cluster](limits.md#capacities). The lists of
+            disks and hosts are limited, so a cluster stays below 10,000. Give a `sample_limit` that many for each
+            cluster. A cluster without shardnodes has no series for that `node_type`.
+
+            ## Of each cluster
 
             """
         );
-        Section(to, "Of each cluster", Catalogue.Families);
-        Section(to, "Of the exporter", exporterSeries);
+        var title = "";
+        foreach (
+            var section in Catalogue.Families.GroupBy(family => title = Sections.GetValueOrDefault(family.Name, title))
+        )
+        {
+            WriteSection(to, $"### {section.Key}", section);
+        }
+        WriteSection(to, "## Of the exporter", exporterSeries);
     }
 
-    private static void Section(TextWriter to, string title, IEnumerable<Family> families)
+    private static void WriteSection(TextWriter to, string heading, IEnumerable<Family> families)
     {
-        to.Write($"\n## {title}\n\n| series | type | labels | meaning | source and notes |\n|---|---|---|---|---|\n");
+        to.Write($"\n{heading}\n");
+        var tables = families.GroupBy(family => Array.Find(SharedNotes, family.Notes.Contains));
+        foreach (var table in tables.OrderBy(table => table.Key is not null))
+        {
+            if (table.Key is { } note)
+            {
+                to.Write($"\nThe following series are {char.ToLowerInvariant(note[0])}{note[1..]}\n");
+            }
+            WriteTable(to, table, table.Key);
+        }
+    }
+
+    private static void WriteTable(TextWriter to, IEnumerable<Family> families, string? sharedNote)
+    {
+        to.Write("\n| series | type | labels | meaning | source and notes |\n|---|---|---|---|---|\n");
         foreach (var family in families)
         {
+            var notes = string.Join(' ', family.Notes.Split(sharedNote, StringSplitOptions.TrimEntries)).Trim();
             var unit = family.Unit == "" ? "" : $", {family.Unit}";
             to.Write(
                 $"| {family.Name} | {family.TypeName}{unit} | {string.Join(", ", family.Labels)} | "
-                    + $"{Cell(family.Help)} | {MarkCode(Cell(family.Notes))} |\n"
+                    + $"{Cell(family.Help)} | {MarkCode(Cell(notes))} |\n"
             );
         }
     }

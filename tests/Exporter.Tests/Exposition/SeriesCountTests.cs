@@ -10,7 +10,7 @@ public sealed class SeriesCountTests
     private const int Most = 343;
 
     [Fact]
-    public void AHealthyClusterOfThreeHasAtMost336Series()
+    public void AHealthyClusterOfThreeHasAtMost343Series()
     {
         var clock = new ManualClock();
         using var simulated = new SimulatedCluster(new SimulatorOptions(), clock);

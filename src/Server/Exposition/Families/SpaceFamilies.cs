@@ -97,20 +97,20 @@ internal static class SpaceFamilies
         Idc(
             "clustermgr_chunks",
             "Chunks that the disks can hold.",
-            $"disk_stat_infos[].total_chunk. {AbsentBlobnode}",
+            $"disk_stat_infos[].total_chunk. {Absent}",
             idc => idc.Chunks
         ),
         Idc(
             "clustermgr_chunks_free",
             "Free chunks.",
             "disk_stat_infos[].total_free_chunk. This can include the chunks of broken and expired disks, "
-                + $"which clustermgr_chunks_usable leaves out. {AbsentBlobnode}",
+                + $"which clustermgr_chunks_usable leaves out. {Absent}",
             idc => idc.ChunksFree
         ),
         Idc(
             "clustermgr_chunks_oversold_free",
             "Free chunks, including those that clustermgr may allocate beyond the disks' real capacity.",
-            $"disk_stat_infos[].total_oversold_free_chunk. Needs the master branch of CubeFS. {AbsentBlobnode}",
+            $"disk_stat_infos[].total_oversold_free_chunk. Needs the master branch of CubeFS. {Absent}",
             idc => idc.ChunksOversoldFree
         ),
         Idc(
@@ -128,9 +128,7 @@ internal static class SpaceFamilies
     ];
 
     private const string CanBeOld = "Can be five minutes old.";
-    private const string AbsentBlobnode = "Absent while no member answers as leader.";
-    private const string Absent =
-        "Absent while no member answers as leader. A cluster without shardnodes has no series for that " + "node_type.";
+    private const string Absent = "Absent while no member answers as leader.";
 
     private static FamilyRenderer<ClusterAnalysis> Space(
         string name,

@@ -23,7 +23,8 @@ internal static class TaskFamilies
                 + "0. If the exporter cannot read a switch, it reports only the state `unknown`. Absent for an "
                 + "unset switch that your version of CubeFS does not use, such as shard_disk_repair up to v3.5.3. "
                 + "The exporter reads each switch every task_interval. But while the task is enabled and the "
-                + "cluster is healthy, the exporter waits five minutes between reads.",
+                + "cluster is healthy, the exporter waits five minutes between reads. It reads an unset switch "
+                + "once an hour.",
             analysis => TaskSwitches.GetPresent(analysis.Snapshot),
             (lines, record) =>
             {
