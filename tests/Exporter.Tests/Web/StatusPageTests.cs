@@ -66,7 +66,20 @@ public sealed partial class StatusPageTests
         var page = polled.Analysis.Evaluated();
         const string Line = "2 tickets pending, due in 24 h or more: TaskSwitchOff (blob_delete, shard_repair)";
 
-        var report = ClustermgrExporter.Web.Reports.StatusDocument.Create(page, "", null, [], null, showsSince: false);
+        var listed = ClustermgrExporter.Web.Api.AlertListDocument.Create(
+            new(false, asked.Clock.GetUtcNow(), [.. page.Alerts])
+        );
+
+        var report = ClustermgrExporter.Web.Reports.StatusDocument.Create(
+            page,
+            "",
+            listed,
+            [],
+            null,
+            showsSince: false
+        );
+
+        Assert.Empty(report.FindTable("alerts")?.Rows ?? []);
 
         Assert.Equal(Line, Assert.Single(report.FindTable("findings")!.Rows).Cells[^1].Text);
         Assert.Contains(

@@ -34,7 +34,10 @@ internal static class StatusDocument
         var snapshot = analysis.Snapshot;
         var leader = analysis.Storage.LeaderStat;
         // List each alert once: firing alerts with their text, and pending alerts with the time until they fire.
+        // Distant tickets are left to the findings, which fold them into one line.
+        var distant = status.DistantTickets;
         var grid = (alerts?.Of(snapshot.Cluster) ?? [])
+            .Where(listed => !distant.Any(listed.Is))
             .Where(listed => listed.FiresAt is not null || !status.Alerts.Any(listed.Is))
             .ToList();
         return new ReportDocument(
