@@ -29,6 +29,9 @@ internal sealed record AlertRules : RuleSet
 
     public ImmutableArray<string> PageSeverities { get; init; } = ["page"];
 
+    /// <summary>The number of rules in the rules file that the exporter cannot evaluate.</summary>
+    public int Skipped { get; init; }
+
     /// <summary>Why built-in alerts of the rules file had to be skipped; empty if none were skipped.</summary>
     public string Failure { get; init; } = "";
 

@@ -29,8 +29,7 @@ internal static class BuiltInRules
     public static AlertRules LoadShipped() => Shipped.Value;
 
     /// <summary>Loads the rules of a validated configuration.</summary>
-    /// <param name="skipped">The number of custom rules that the exporter cannot evaluate.</param>
-    public static AlertRules Load(ExporterConfig config, out int skipped)
+    public static AlertRules Load(ExporterConfig config)
     {
         var problems = new ConfigProblems(config.Rules?.Path ?? "");
         var areBuiltIn = config.Rules is null && config.RuleSettings == RuleSettings.Default;
@@ -40,7 +39,7 @@ internal static class BuiltInRules
                 Profile = RuleProfile.Unnamed,
             }
             : CustomRules.Load(config, problems, new(""));
-        skipped = problems.ToResult(null).Warnings.Length;
+
         var pages =
             from rule in rules.Profile == RuleProfile.Compact ? rules.All : []
             where Enum.TryParse<PageKind>(rule.ShortName, out _) && config.PageSeverities.Contains(rule.Severity)

@@ -150,6 +150,7 @@ internal static partial class CustomRules
             Tickets = profileTickets is null
                 ? TicketDelivery.None
                 : new(tickets?.Labels ?? [], [.. added.Select(rule => rule.Name)]),
+            Skipped = skipped.Count,
             Failure = skipped
                 .Values.Where(entry => shipped.Contains(entry.Name))
                 .Select(entry => $"{entry.Name} cannot be evaluated: {entry.Reason}")

@@ -10,8 +10,7 @@ internal sealed class RuleSelection
     public RuleSelection(ExporterConfig config)
     {
         _source = GetSource(config);
-        All = BuiltInRules.Load(config, out var skipped);
-        Skipped = skipped;
+        All = BuiltInRules.Load(config);
         ExporterRules = BuiltInRules.SelectExporterRules(All);
         ClusterRules = BuiltInRules.SelectClusterRules(All);
     }
@@ -22,7 +21,7 @@ internal sealed class RuleSelection
 
     public AlertRules ClusterRules { get; }
 
-    public int Skipped { get; }
+    public int Skipped => All.Skipped;
 
     public bool HasWatchdog => All.All.Any(BuiltInRules.IsWatchdog);
 

@@ -279,7 +279,7 @@ public sealed class CustomRulesTests : IDisposable
         );
         var config = ConfigLoader.Load(file, new Dictionary<string, string>()).Config!;
 
-        var result = OneOffCheck.Evaluate(BuiltInRules.Load(config, out _), ClusterDiagram.Cluster("1L 2 3x"));
+        var result = OneOffCheck.Evaluate(BuiltInRules.Load(config), ClusterDiagram.Cluster("1L 2 3x"));
 
         var alert = Assert.Single(result.Alerts);
         Assert.Equal(

@@ -74,7 +74,7 @@ internal static class AlertingCommand
             session.Fail(loaded.Errors.DefaultIfEmpty($"{file} has no alerting; exporter.example.yaml shows it"));
             return ExitCodes.Failed;
         }
-        severity = GetLabel(severity, BuiltInRules.Load(loaded.Config!, out _));
+        severity = GetLabel(severity, BuiltInRules.Load(loaded.Config!));
         KeyValuePair<string, string>[] own =
         [
             new("alertname", Name),

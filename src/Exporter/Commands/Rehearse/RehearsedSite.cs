@@ -25,7 +25,7 @@ internal sealed record RehearsedSite(AlertRules Rules, AlertingConfig Alerting, 
             return null;
         }
         return new(
-            BuiltInRules.Load(config, out _),
+            BuiltInRules.Load(config),
             loaded.Alerting ?? new AlertingConfig { Alertmanagers = [] },
             config.Links.Exporter
         );

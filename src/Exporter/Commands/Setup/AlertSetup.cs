@@ -20,7 +20,7 @@ internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<U
     public static AlertSetup FromConfig(ExporterConfig config, AlertingConfig? alerting)
     {
         var external = alerting?.ExternalLabels ?? ImmutableSortedDictionary<string, string>.Empty;
-        var rules = BuiltInRules.Load(config, out _);
+        var rules = BuiltInRules.Load(config);
         return new(
             [
                 .. from rule in rules.All

@@ -94,7 +94,7 @@ internal static class DoctorCommand
         checks.Add(status is null ? [] : [CheckLinks(status, alerts)]);
 
         var sendsClassic =
-            loaded.Alerting is not null && BuiltInRules.Load(config, out _).Profile.Shipped == RuleProfile.Classic;
+            loaded.Alerting is not null && BuiltInRules.Load(config).Profile.Shipped == RuleProfile.Classic;
         var addresses = await AlertmanagerChecks.CountAddressesAsync(loaded.Alerting, alerts, ct);
         foreach (var (name, client) in site.ConnectAlertmanagers(alerts.Alertmanagers, session.Time))
         {

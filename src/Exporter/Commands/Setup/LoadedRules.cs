@@ -11,7 +11,7 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
 {
     private const string Link = "rules";
 
-    private readonly RuleProfile _configured = BuiltInRules.Load(config, out _).Profile;
+    private readonly RuleProfile _configured = BuiltInRules.Load(config).Profile;
 
     private string Fix => $"load only the file that this command writes: {_configured.GetPrintCommand(configFile)}";
 

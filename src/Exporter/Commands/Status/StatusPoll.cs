@@ -37,7 +37,7 @@ internal sealed class StatusPoll(
 
     private static readonly TimeSpan SecondPollAfter = TimeSpan.FromSeconds(1);
 
-    private readonly AlertRules _rules = BuiltInRules.Load(config, out _);
+    private readonly AlertRules _rules = BuiltInRules.Load(config);
     private readonly CollectorFactory _collectors = new(time, RequestLog.CreateObserver(log));
     private readonly ConcurrentDictionary<string, ImmutableDictionary<ulong, DiskProgress>> _progress = new(
         StringComparer.Ordinal
