@@ -17,6 +17,7 @@ clusters:
 #
 # Optional settings are commented out with a # in the first column; remove it to use the setting. Durations are whole
 # numbers with units, such as 500ms, 5s or 1m30s, from 100ms to 1h (volume_scan_interval: 24h).
+# The delays under rules.set may be longer.
 # Relative paths are resolved from the directory of this file. An unknown key is an error. All errors are reported
 # together, each with its line number.
 

@@ -1,4 +1,4 @@
-# README.md describes every value. The directory examples has complete values files.
+# README.md has the caveats. The directory examples has complete values files.
 
 # No image is published: build one from the Dockerfile, and push it to your registry.
 image:

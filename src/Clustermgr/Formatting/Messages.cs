@@ -319,7 +319,7 @@ public static class Messages
         Of($"Check that Kafka answers, and restart the leading scheduler.");
     public static Message StartKafka => Of($"Start the Kafka brokers.");
 
-    public static Message Enable(Message task) => Of($"Enable {task}: only the value true works, not Enable.");
+    public static Message Enable(Message task) => Of($"Enable {task}: only the value true turns it on.");
 
     public static Message Disable(Message task) => Of($"Disable {task}.");
 

@@ -87,7 +87,6 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
             ),
         ];
 
-    /// <summary>Summarizes tickets, as in "3 tickets pending, the first fires in 23 h: TaskSwitchOff (…)".</summary>
     /// <param name="isPreview">True for a provisional result, which leaves the tickets as they are.</param>
     public ClusterStatus WithAlerts(AlertList alerts, bool isPreview) =>
         this with
@@ -96,6 +95,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
             Tickets = isPreview ? Tickets : Ticket.From(alerts, Tickets, Snapshot.At),
         };
 
+    /// <summary>Summarizes tickets, as in "3 tickets pending, due in 23 h or more: TaskSwitchOff (…)".</summary>
     public Message DescribeDistant(ImmutableArray<Alert> tickets) =>
         UiMessages.DistantTickets(
             Message.ForCount(tickets.Length, "ticket", Pluralizer.Count(tickets.Length, "ticket")),

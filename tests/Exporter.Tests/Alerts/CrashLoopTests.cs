@@ -77,6 +77,28 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
         Assert.All(run.PageTexts, text => Assert.DoesNotMatch("(Start|Restart) ", text));
     }
 
+    [Theory]
+    [InlineData(120), InlineData(125)]
+    public void TheSlowestLoopThatFailsFivePercentPagesWithinFifteenMinutes(int begin)
+    {
+        var run = new Run(17, $"{begin}+410*3 service PROXY off; {begin + 22}+410*3 service PROXY on", "");
+
+        Assert.NotEmpty(run.Alerts.Pages);
+    }
+
+    [Fact]
+    public void AProcessThatStaysDownAfterItsCrashesDoesNotHideTheNextOutage()
+    {
+        var run = new Run(
+            40,
+            "120+180*5 service ACCESS off z1; 160+180*4 service ACCESS on z1; "
+                + "900+1300*2 failures 100; 1050 failures 0",
+            "access"
+        );
+
+        Assert.True(run.Alerts.Pages.Count(page => page.Alert == "AllClientsFail") == 2, $"{run}");
+    }
+
     [Fact]
     public void AnAccessServiceThatRestartsBetweenTwoReadsGetsTheTicket()
     {
@@ -130,7 +152,7 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
                         "120+240*6 kill 3; 180+240*6 start 3",
                     ]
             ).SampleEvery(4)
-            from settings in Sweep.Choose<string[]>(["access"], ["", "access slow", "access beside"])
+            from settings in Sweep.Choose<string[]>(["access"], ["", "canary", "access slow", "access beside"])
             select (steps, settings),
         ];
 

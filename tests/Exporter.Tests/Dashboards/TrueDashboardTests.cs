@@ -71,4 +71,21 @@ public sealed class TrueDashboardTests
             ShippedQueries.ByName.Keys.Order(),
             TruePanel.All.SelectMany(panel => panel.Queries).Concat(DashboardRun.QueriesOfAlerts).Order()
         );
+
+    [Fact]
+    public async Task ASidecarThatReachesOnlyItsOwnIdcDoesNotSpoilTheWrites()
+    {
+        var input = new InputSeries(TimeSpan.FromSeconds(15));
+        input.Add([.. Report("a", margin: "0", canWrite: "1"), .. Report("b", margin: "-1", canWrite: "0")]);
+
+        var shown = await ShippedQueries.EvaluateAsync(input, [TimeSpan.Zero], TestContext.Current.CancellationToken);
+
+        Assert.Equal(1, Assert.Single(shown[("cluster/Clients write/A", TimeSpan.Zero)]).Value);
+
+        static KeyValuePair<string, string>[] Report(string sidecar, string margin, string canWrite) =>
+            [
+                new($$"""clustermgr_cluster_quorum_margin{cluster="prod",instance="{{sidecar}}"}""", margin),
+                new($$"""clustermgr_cluster_can_write{cluster="prod",instance="{{sidecar}}"}""", canWrite),
+            ];
+    }
 }

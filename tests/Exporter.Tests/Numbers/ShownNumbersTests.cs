@@ -80,6 +80,16 @@ public sealed class ShownNumbersTests
     }
 
     [Fact]
+    public void WavesOfFailuresEndWithTheRequests()
+    {
+        using var run = new MeasuredRun(
+            "60 failures 100; 90 failures 0; 120 failures 100; 150 failures 0; 170 traffic 0"
+        ).PlayUntil(899);
+
+        Assert.Equal(1, run.Seconds[^1].Shown!.Series[("cluster_can_write", "")]);
+    }
+
+    [Fact]
     public void TheRateOfBatchesIsTheirAverage()
     {
         var batches = Enumerable

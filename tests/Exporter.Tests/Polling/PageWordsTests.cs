@@ -41,7 +41,7 @@ public sealed class PageWordsTests : SimulatedPolling
         }
         Polled.Run(1);
 
-        Assert.Contains("Enable disk_repair: only the value true works", Text.Advice, StringComparison.Ordinal);
+        Assert.Contains("Enable disk_repair: only the value true turns it on", Text.Advice, StringComparison.Ordinal);
         Assert.Null(Risk.UnknownReason);
     }
 

@@ -67,10 +67,11 @@ public sealed class PrintedAgainTests : IDisposable
     [Fact]
     public void RulesThatOnlyFlagsHaveChangedNeedNoCopy()
     {
-        foreach (var delay in (string[])["6m", "7m"])
+        const string Reminder = "the replaced rules were written with flags; check that you have repeated them\n";
+        foreach (var (delay, said) in new[] { ("6m", ""), ("7m", Reminder), ("7m", "") })
         {
             Assert.Equal(
-                (0, "", $"written to {Rules}\n"),
+                (0, "", $"{said}written to {Rules}\n"),
                 CommandOutput.Run("rules", "--profile=classic", $"--set=MemberDown.for={delay}", $"--output={Rules}")
             );
         }

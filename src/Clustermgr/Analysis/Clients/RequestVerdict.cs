@@ -72,7 +72,9 @@ public sealed record RequestVerdict
     /// <summary>Whether one good reading is no recovery, because failures have come back after one, or have only just
     /// dipped below the failing share.</summary>
     internal bool KeepsReturning =>
-        (IsSustained || Fails) && (CountWaves() > 1 || NewestReading.ShowsFault(Settings.FailingShare / 2));
+        Recent.All > 0
+        && (IsSustained || Fails)
+        && (CountWaves() > 1 || NewestReading.ShowsFault(Settings.FailingShare / 2));
 
     private RequestCount NewestReading { get; init; }
 

@@ -14,6 +14,9 @@ internal static class CrashLoops
     /// <summary>Longer than routine work, such as six failovers four minutes apart.</summary>
     private static readonly TimeSpan TicketAfter = TimeSpan.FromMinutes(22);
 
+    /// <summary>The canary can see a service return this long before its new start time is read.</summary>
+    private static readonly TimeSpan SameRestart = TimeSpan.FromSeconds(20);
+
     public static ImmutableDictionary<ProcessKey, OutageSeries> Advance(ClientAnalysis analysis)
     {
         var (before, now) = (analysis.Raft.Memory.Outages, analysis.Snapshot.At);
@@ -35,7 +38,7 @@ internal static class CrashLoops
             if (
                 access.RestartedAt is { } at
                 && now - at < Thresholds.RequestsStaleAfter
-                && (known is null || known.UpAt < at)
+                && (known is null || at - known.UpAt > SameRestart)
             )
             {
                 next = next.SetItem(process, (known?.Advance(isDown: true, at) ?? new(process, at)) with { UpAt = at });

@@ -13,8 +13,9 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PagingSett
 
     private readonly TimeSpan _elapsed = Max(now - before.At ?? default, default);
 
+    /// <summary>The outages of a crash loop count double, because probes can miss half of a short one.</summary>
     public TimeSpan GetTimeLeft(PageCandidate fault, bool isPostponed) =>
-        Max(GetDelay(fault, isPostponed) - Max(GetAge(fault), fault.Loop?.GetDowntime(now) ?? default), default);
+        Max(GetDelay(fault, isPostponed) - Max(GetAge(fault), 2 * fault.Loop?.GetDowntime(now) ?? default), default);
 
     public bool HasLasted(PageCandidate fault) =>
         GetAge(fault) >= MaxProof || GetTimeLeft(fault, isPostponed: false) == TimeSpan.Zero;

@@ -13,6 +13,9 @@ internal sealed class Pager(
     PageList before
 )
 {
+    /// <summary>A page that waited for ever would hide the next outage.</summary>
+    private static readonly TimeSpan MaxWaitForCause = TimeSpan.FromMinutes(15);
+
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
 
@@ -99,6 +102,7 @@ internal sealed class Pager(
             page.Key.IsAboutImpact
             && other is { State: not PageState.Resolved, Scope: not null }
             && other.HoldDown > _settings.HoldDown
+            && _now - page.GoneSince < MaxWaitForCause
         );
 
     private Page Open(PageKey key)

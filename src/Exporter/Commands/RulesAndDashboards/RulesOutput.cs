@@ -39,11 +39,15 @@ internal sealed class RulesOutput
     {
         try
         {
-            if (
-                Replaced is not null
-                && new EarlierRules(Replaced, text).IsChanged
-                && !RuleTexts.IsFromFlags(Replaced.Text)
-            )
+            var signed = RuleTexts.SignFlags(text);
+            if (Replaced is not null && RuleTexts.IsFromFlags(Replaced.Text))
+            {
+                if (Replaced.Text != signed)
+                {
+                    session.WriteError("the replaced rules were written with flags; check that you have repeated them");
+                }
+            }
+            else if (Replaced is not null && new EarlierRules(Replaced, text).IsChanged)
             {
                 var beside = configFile is null ? null : Path.GetDirectoryName(Path.GetFullPath(configFile));
                 var copy =
@@ -54,7 +58,7 @@ internal sealed class RulesOutput
                     );
                 session.WriteError($"the replaced rules are in {copy}; compare the two files, and delete it");
             }
-            AtomicFile.Write(_path, Encoding.UTF8.GetBytes(RuleTexts.SignFlags(text)));
+            AtomicFile.Write(_path, Encoding.UTF8.GetBytes(signed));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
