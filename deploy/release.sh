@@ -27,7 +27,7 @@ for machine in x64 arm64; do
   dotnet publish src/Exporter -c Release -r "linux-$machine" -o "$work/$machine" -p:RunAnalyzers=false -v quiet --nologo
 done
 tool=$work/x64/clustermgr-exporter
-version=$("$tool" --version | sed -nE '1s/\+.*//p')
+version=$("$tool" --version | sed -nE '1s/([+ ].*)?$//p')
 if [ -e .git ] && tag=$(git describe --exact-match --match 'v*' HEAD 2>/dev/null) && [ "$tag" != "v$version" ]; then
   echo "the program says it is $version, and the tag is $tag" >&2
   exit 1
