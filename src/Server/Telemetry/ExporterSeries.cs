@@ -131,7 +131,7 @@ internal static class ExporterSeries
             "clustermgr_exporter_notifications_total",
             "alertmanager outcome",
             "Alerts sent to an Alertmanager, by outcome.",
-            "Each resend counts. Absent while the count is 0.",
+            "Resent alerts count again. Absent while the count is 0.",
             reading =>
                 reading.Alerting.Sent.Select(sent => new Line(sent.Value, sent.Key.Alertmanager, sent.Key.Outcome))
         ),

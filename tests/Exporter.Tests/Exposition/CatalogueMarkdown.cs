@@ -62,7 +62,7 @@ internal static class CatalogueMarkdown
 
             ## How to read the reference
 
-            The tables below list every series of `/metrics`. A test generates them from the exporter's source.
+            The tables below list every series of `/metrics`. They are generated.
 
             **An unknown value is absent, never 0.** When a poll fails, `clustermgr_up` becomes 0, and the member's
             other series keep their last value. After `stale_after` failed polls in a row (default: 3), that value is
@@ -72,20 +72,22 @@ internal static class CatalogueMarkdown
             | term | meaning |
             |---|---|
             | member, peer | A clustermgr process. The leader calls the members its peers. |
-            | voter, learner | A member that counts for the quorum, and one that only copies the log. |
+            | voter, learner | A voter counts toward the quorum. A learner only copies the log. |
             | forwarded | While a member installs a raft snapshot, it passes all requests on to the leader. |
-            | blobnode, shardnode | A server that stores data, and one that stores the metadata of blobs. |
+            | blobnode, shardnode | A blobnode stores data. A shardnode stores the metadata of blobs. |
             | access service | The service that clients send their writes and reads to. |
-            | proxy, scheduler | The services that allocate volumes, and that run background tasks such as repairs. |
+            | proxy, scheduler | A proxy allocates volumes. A scheduler runs background tasks such as repairs. |
             | IDC | A data center. |
             | volume, unit | A volume holds blobs. It consists of data units and parity units, on different disks. |
             | chunk | The space for one unit on a disk. |
             | code mode | The layout of a volume: EC6P6 has six data units and six parity units. |
-            | normal, failed | A normal disk is in service. A failed disk was reported as broken. |
+            | normal disk | A disk that clustermgr lists as in service. |
+            | failed disk | A disk that its blobnode or clustermgr reports as broken. |
             | expired, dropped | An expired disk sends no heartbeat. A dropped disk was emptied on purpose. |
             | task switch | A setting in clustermgr that turns one background task on or off. |
             | canary | The exporter's optional test, which writes and reads a small blob. |
-            | condition | One symptom that the exporter looks for. An incident joins the conditions of one cause. |
+            | condition | One symptom that the exporter looks for. An incident groups conditions by cause. |
+            | sidecar | An exporter that runs on a member's host. |
 
             The last column often begins with the source of the value: a path of CubeFS's API, or a field of `/stat`.
             Fields are spelled as in CubeFS's master branch; up to v3.5.3, `raft_state` is `raftState`, for example.
@@ -98,7 +100,7 @@ internal static class CatalogueMarkdown
             header. A series whose name ends in `_info` is a gauge that always has the value 1.
 
             Each faulty disk adds up to ten samples to [those of a healthy cluster](limits.md#capacities). The lists of
-            disks and hosts are limited, so a cluster stays below 10,000. Give a `sample_limit` that many for each
+            disks and hosts are limited, so a cluster stays below 10,000 samples. In `sample_limit`, allow 10,000 per
             cluster. A cluster without shardnodes has no series for that `node_type`.
 
             ## Of each cluster

@@ -17,9 +17,9 @@ internal static class ConditionFamilies
             "clustermgr_condition",
             Labels,
             "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
-            "A condition is usually left out while its value is 0. A few, such as quorum_lost, are also "
-                + "reported as 0. If several exporters watch a cluster, one such 0 overrules any 1, because an "
-                + "exporter that reports 1 may just be cut off. Absent until every member was polled.",
+            "A condition is usually left out while its value is 0. A few, such as quorum_lost, are also reported as "
+                + "0. If several exporters watch a cluster, one exporter's 0 overrules the others' 1, because they "
+                + "may just be partitioned. Absent until every member was polled.",
             analysis =>
                 analysis.Diagnosis.Conditions.Where(condition =>
                     condition.State != ConditionState.No
@@ -73,8 +73,8 @@ internal static class ConditionFamilies
             "clustermgr_condition_impact",
             "condition",
             "How severe the incident of a condition is, from 1 (no impact) to 6 (data is at risk).",
-            "clustermgr_incident lists the steps of this scale. The value is 2 (degraded) if the condition "
-                + "belongs to no incident. Absent once the condition is known to be over.",
+            "See clustermgr_incident for what 1 to 6 mean. A condition without an incident has the value 2 "
+                + "(degraded). Absent once the condition has cleared.",
             analysis =>
                 analysis
                     .Whole.Diagnosis.Holding.Concat(

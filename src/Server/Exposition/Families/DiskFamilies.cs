@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class DiskFamilies
 {
-    private const string Absent = "Absent before the list was first read, and when the list is stale.";
+    private const string Absent = "Absent while the list is unread or stale.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [

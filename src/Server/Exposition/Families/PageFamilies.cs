@@ -26,9 +26,8 @@ internal static class PageFamilies
                 "clustermgr_page_info",
                 $"cluster {Labels} scope title advice command",
                 "The title, the advice and the suggested command of each firing page.",
-                "If the fault is one that makes client requests fail, `scope` says how far it reaches: "
-                    + "`cluster`, `local` (one process) or `disk`. Otherwise `scope` is empty. Absent while no page is "
-                    + "open."
+                "If the fault makes client requests fail, `scope` says what is affected: `cluster`, `local` (one "
+                    + "process) or `disk`. Otherwise `scope` is empty. Absent while no page is open."
             ),
             (lines, analysis) =>
             {
@@ -60,9 +59,9 @@ internal static class PageFamilies
             Labels,
             "This exporter's vote on each paging alert: 1 if the alert should fire, 0 if the exporter can "
                 + "rule out its fault.",
-            "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to "
-                + "page. `subject` names what is faulty, such as a disk or a member. Healthy subjects usually have "
-                + "no series. Instead, each page has one series with an empty `subject`. Its value 0 applies to "
+            "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to page. "
+                + "`subject` names what is faulty, such as a disk or a member. Healthy subjects usually have no "
+                + "series. Instead, each page has one series with an empty `subject`. A 0 in that series applies to "
                 + "every subject that has no series of its own. A page names up to 20 subjects, and reports any "
                 + "further ones together, under the subject `others`.",
             (lines, analysis) =>

@@ -89,8 +89,7 @@ internal static class PeerFamilies
 
     // On real clusters a healthy leader may report itself as inactive or in StateProbe.
     private const string NoLeaderNorOwnRow =
-        "Absent while no member answers as leader. The leader has no such series, because what it "
-        + "reports about itself is not reliable.";
+        "Absent while no member answers as leader. Omitted for the leader, whose own value is unreliable.";
 
     private static FamilyRenderer<ClusterAnalysis> PerPeer(
         string name,

@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class SchedulerFamilies
 {
-    private const string Absent = "Absent until a scheduler has answered, and once its answer is stale.";
+    private const string Absent = "Absent without a recent answer from a scheduler.";
 
     private const string DiskSource = "/volume/unit/list. Absent once the disk is repaired or dropped.";
 
@@ -39,8 +39,8 @@ internal static class SchedulerFamilies
             "clustermgr_task_migration_jobs",
             "task state",
             "Units to move off all disks that are being repaired or dropped: the total, and how many are done.",
-            "The sums of clustermgr_disk_migration_jobs. Both `total` and `done` return to 0 when the last "
-                + "disk is empty. Absent before the first complete list of disks and once it is stale.",
+            "The sums of clustermgr_disk_migration_jobs. Both `total` and `done` return to 0 when the last disk is "
+                + "empty. Absent while the full disk list is unread or stale.",
             WriteMigrations
         ),
         Each(
@@ -78,7 +78,7 @@ internal static class SchedulerFamilies
             "clustermgr_disk_migration_remaining_seconds",
             "disk_id task",
             "Estimated time until this disk is empty.",
-            $"{DiskSource} Also absent without a rate, and while the task is stalled or off.",
+            $"{DiskSource} Also absent until the speed is known, and while the task is stalled or off.",
             analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, analysis, disk) =>
                 lines.Add(

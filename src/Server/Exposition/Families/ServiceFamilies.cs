@@ -14,8 +14,8 @@ internal static class ServiceFamilies
             "clustermgr_service_instances",
             "service idc status",
             "Registered instances of a service, online and offline.",
-            "An instance is online if /service/get lists it, and offline if only /service/list does. Absent "
-                + "before the list was first read, and when the list is stale.",
+            "An instance is online if /service/get lists it, and offline if only /service/list does. Absent while "
+                + "the list is unread or stale.",
             analysis => analysis.Snapshot.Services.Counts,
             (lines, count) =>
             {

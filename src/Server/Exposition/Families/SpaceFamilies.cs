@@ -66,9 +66,9 @@ internal static class SpaceFamilies
             "Disks by state. Expired, read-only and new disks, and those of shardnodes, can be five minutes old.",
             "/disk/list, or else disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, "
                 + "dropping, dropped. The states overlap: an expired disk also counts as available. To count the "
-                + "disks that send no heartbeat, use the state `silent`, which follows the probes. The state "
-                + "`expired` is clustermgr's own count. It can be too low, because a member forgets at a restart "
-                + $"which disks had expired. {Absent}",
+                + "disks that send no heartbeat, use the state `silent`, which also uses the exporter's probes. The "
+                + "state `expired` is clustermgr's own count. It can be too low, because a member forgets at a "
+                + $"restart which disks had expired. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {

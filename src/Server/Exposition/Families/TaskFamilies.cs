@@ -16,15 +16,13 @@ internal static class TaskFamilies
             "clustermgr_task_switch",
             "task state",
             "1 for the state that the task's switch is in, 0 for the other states.",
-            "/config/get. A switch is `enabled` if it is set to `true`, and `disabled` if it is set to "
-                + "`false` or `Disable`. CubeFS ignores any other value, so the state is then `ineffective`. "
-                + "CubeFS's manual calls one switch vol_inspect, but its code reads volume_inspect. So vol_inspect "
-                + "is always `ineffective`. The states `ineffective` and `unset` are left out while their value is "
-                + "0. If the exporter cannot read a switch, it reports only the state `unknown`. Absent for an "
-                + "unset switch that your version of CubeFS does not use, such as shard_disk_repair up to v3.5.3. "
-                + "The exporter reads each switch every task_interval. But while the task is enabled and the "
-                + "cluster is healthy, the exporter waits five minutes between reads. It reads an unset switch "
-                + "once an hour.",
+            "/config/get. A switch is `enabled` if it is set to `true`, and `disabled` if it is set to `false` or "
+                + "`Disable`. CubeFS ignores any other value, so the state is then `ineffective`. CubeFS's manual "
+                + "calls one switch vol_inspect, but its code reads volume_inspect. So vol_inspect is always "
+                + "`ineffective`. The states `ineffective` and `unset` are left out while their value is 0. If the "
+                + "exporter cannot read a switch, it reports only the state `unknown`. Absent for an unset switch "
+                + "that your version of CubeFS does not use, such as shard_disk_repair up to v3.5.3. "
+                + "[Polling](configuration.md#polling) says how often switches are read.",
             analysis => TaskSwitches.GetPresent(analysis.Snapshot),
             (lines, record) =>
             {
@@ -39,7 +37,7 @@ internal static class TaskFamilies
             "clustermgr_task_switch_expected",
             "task",
             "1 if the exporter's configuration expects the switch to be enabled, 0 if disabled.",
-            "Absent if the configuration does not mention it.",
+            "Absent if the configuration does not list the task.",
             analysis => analysis.Snapshot.Switches,
             (lines, record) => lines.Add(record.Expected, record.Key)
         ),

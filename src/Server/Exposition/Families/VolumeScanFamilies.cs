@@ -11,9 +11,9 @@ namespace ClustermgrExporter.Exposition.Families;
 /// <summary>Metrics of the remaining redundancy of volumes, and of the free chunks of hosts.</summary>
 internal static class VolumeScanFamilies
 {
-    private const string Absent = "Needs volume_scan_interval. Absent until a scan has finished, and once it is stale.";
+    private const string Absent = "Needs volume_scan_interval. Absent without a recent complete scan.";
 
-    private const string DiskSource = "/disk/list. Absent until all disks were listed, and once that list is stale.";
+    private const string DiskSource = "/disk/list. Absent while the full disk list is unread or stale.";
 
     private const string Source = "/volume/list: code_mode, health_score.";
 
@@ -50,8 +50,8 @@ internal static class VolumeScanFamilies
         PerCluster(
             "clustermgr_intact_volume_units_left",
             "Units that every volume can lose without losing data, while no volume has lost one.",
-            "The value is that of the weakest code mode. Absent while a volume has lost a unit, and while the risk "
-                + "is unknown.",
+            "Computed for the code mode with the least redundancy. Absent while a volume has lost a unit, and while "
+                + "the risk is unknown.",
             analysis =>
                 analysis.Whole.Volumes.Risk is { UnknownReason: null, Worst: null }
                 && analysis.Snapshot.CodeModes.AreAllKnown
