@@ -40,7 +40,7 @@ internal static class SchedulerFamilies
             "task state",
             "Units to move off all disks that are being repaired or dropped: the total, and how many are done.",
             "The sums of clustermgr_disk_migration_jobs. Both `total` and `done` return to 0 when the last disk is "
-                + "empty. Absent while the full disk list is unread or stale.",
+                + "empty. Absent while the list of all disks is unread or stale.",
             WriteMigrations
         ),
         Each(

@@ -13,7 +13,7 @@ internal static class VolumeScanFamilies
 {
     private const string Absent = "Needs volume_scan_interval. Absent without a recent complete scan.";
 
-    private const string DiskSource = "/disk/list. Absent while the full disk list is unread or stale.";
+    private const string DiskSource = "/disk/list. Absent while the list of all disks is unread or stale.";
 
     private const string Source = "/volume/list: code_mode, health_score.";
 
