@@ -18,8 +18,8 @@ internal sealed class SidecarJudge
     /// <summary>A page that no sidecar renews has ended after this many seconds.</summary>
     private const int Expiry = 250;
 
-    /// <summary>Enough for the last page to resolve or expire.</summary>
-    private const int Aftermath = 450;
+    /// <summary>Enough for the last page to expire, or to resolve after a hold-down of ten minutes.</summary>
+    private const int Aftermath = 700;
 
     private readonly SidecarIncident _incident;
     private readonly List<Notified> _pages;
