@@ -138,7 +138,8 @@ public sealed class ClusterAnalysis
         }
     }
 
-    /// <summary>Whether this sidecar reports on another member, because that member's sidecar does not answer.</summary>
+    /// <summary>Whether this sidecar reports on another member, because that member's sidecar does not
+    /// answer.</summary>
     public bool StandsInFor(MemberRecord member) =>
         Polled != this && Snapshot.Sidecars.Any(peer => peer.Member == member.Name && peer.State == SidecarState.Gone);
 

@@ -28,7 +28,8 @@ internal sealed record AlertMessage(
     /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
     public bool IsUnconfirmed { get; init; }
 
-    /// <summary>Alertmanager's clock alone decides whether an alert has ended. The time in its responses can be that of a
+    /// <summary>Alertmanager's clock alone decides whether an alert has ended. The time in its responses can be that
+    /// of a
     /// proxy, so either clock may be wrong: a firing alert ends by the later one, and a resolved alert by the earlier.
     /// Alertmanager rejects an alert that ends before it starts.</summary>
     public AlertMessage ToClock(DateTimeOffset nowThere, DateTimeOffset nowHere)

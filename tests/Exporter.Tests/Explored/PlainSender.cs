@@ -9,7 +9,8 @@ internal sealed class PlainSender
     private ClusterAnalysis? _analysis;
     private ClusterSnapshot? _observed;
 
-    /// <summary>A page from before a restart may have resolved meanwhile, so it counts once its fault is seen.</summary>
+    /// <summary>A page from before a restart may have resolved meanwhile, so it counts once its fault is
+    /// seen.</summary>
     public IEnumerable<Page> Pages => (_analysis?.Paging.Open ?? []).Where(page => page.IsProven);
 
     /// <summary>Keeps its own pages and timers, so that a sidecar which loses some in a restart falls behind.</summary>

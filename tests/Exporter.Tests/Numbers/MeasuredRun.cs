@@ -55,7 +55,8 @@ internal sealed partial class MeasuredRun : IDisposable
         return this;
     }
 
-    /// <summary>Counts the sources that had a change to find in a period: disk lists, probes and I/O counters.</summary>
+    /// <summary>Counts the sources that had a change to find in a period: disk lists, probes and I/O
+    /// counters.</summary>
     public int CountChangedSources(int from, int to) =>
         _steps
             .Where(due => due.Key >= from && due.Key <= to)

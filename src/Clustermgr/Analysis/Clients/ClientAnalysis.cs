@@ -30,7 +30,8 @@ public sealed record ClientAnalysis(
     /// <summary>Whether nothing stands in the way of clients, by the newest reading.</summary>
     public bool HaveRecovered => Latest is ({ Obstacle: null } or null, { Obstacle: null } or null);
 
-    /// <summary>What gauges and views show: the newest reading, but no all-clear between two waves of failures.</summary>
+    /// <summary>What gauges and views show: the newest reading, but no all-clear between two waves of
+    /// failures.</summary>
     public (ClientAnswer? Writes, ClientAnswer? Reads) Shown =>
         (BridgeWaves(Latest.Writes, both => both.Writes), BridgeWaves(Latest.Reads, both => both.Reads));
 

@@ -162,7 +162,8 @@ public sealed class ClientRequests
             || (reads.Fails && DoOthersWork(access, traffic => Classify(traffic).AnsweredReads));
     }
 
-    /// <summary>The requests per second of the last minute or more, and the share that fails in the newest reading.</summary>
+    /// <summary>The requests per second of the last minute or more, and the share that fails in the newest
+    /// reading.</summary>
     public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
     {
         var (perSecond, all, failed) = (0.0, 0.0, 0.0);

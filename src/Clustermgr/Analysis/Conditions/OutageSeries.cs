@@ -1,6 +1,7 @@
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>The outages of one process that follow each other closely, as when a supervisor keeps restarting it.</summary>
+/// <summary>The outages of one process that follow each other closely, as when a supervisor keeps restarting
+/// it.</summary>
 /// <param name="DownAt">When the newest outage was confirmed.</param>
 /// <param name="UpAt">When the newest outage ended; null while it lasts.</param>
 /// <param name="Span">The time from the first outage to the newest.</param>

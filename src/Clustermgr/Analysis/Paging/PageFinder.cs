@@ -10,7 +10,8 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     /// <summary>How long DNS may go on listing a pod that was replaced.</summary>
     private static readonly TimeSpan DnsLag = TimeSpan.FromMinutes(1);
 
-    /// <summary>Processes that crash together can be found one poll apart. Waiting for it gives one page for all.</summary>
+    /// <summary>Processes that crash together can be found one poll apart. Waiting for it gives one page for
+    /// all.</summary>
     private static readonly TimeSpan NextProbe = TimeSpan.FromSeconds(4.5);
 
     private readonly StoragePages _storage = new(analysis, incidents, before);

@@ -54,8 +54,8 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
                 );
     }
 
-    /// <summary>Returns the pages of processes that have only just returned, or have gone down more than once. A vote of
-    /// 0 between two crashes would resolve the page of another exporter.</summary>
+    /// <summary>Returns the pages of processes that have only just returned, or have gone down more than once. A vote
+    /// of 0 between two crashes would resolve the page of another exporter.</summary>
     private IEnumerable<PageKey> FindUnsteady() =>
         analysis
             .Outages.Values.Where(series =>
