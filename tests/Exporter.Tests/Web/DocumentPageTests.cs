@@ -43,6 +43,7 @@ public sealed class DocumentPageTests
                             is "alerting"
                                 or "alerting-reference"
                                 or "alerting-classic"
+                                or "metrics"
                                 or "operations"
                                 or "runbooks",
                     target
