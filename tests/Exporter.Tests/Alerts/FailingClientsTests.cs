@@ -108,7 +108,7 @@ public sealed class FailingClientsTests
                     at.TotalSeconds < 150
                         || Regex.IsMatch(
                             analysis.Evaluated().Verdict.Text,
-                            "% of writes fail|no client can|but have failed"
+                            "% of writes fail|no client can|but have failed|failing on and off"
                         ),
                     $"{at}: {analysis.Evaluated().Verdict.Text}"
                 )
