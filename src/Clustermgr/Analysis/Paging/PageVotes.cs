@@ -30,8 +30,15 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
             .Concat(list.Resolved.Where(evidence.CanSee).Select(page => page.Key))
             .Concat(evidence.Working.Except(FindUnsteady()))
             .Concat(evidence.CanSee(PageKind.DiskBroken) ? FindHandledDisks(current) : [])
-            .Except(current);
+            .Except(current)
+            .Where(key => key.Kind != PageKind.QuorumDown || !KeepsLosingLeaders(list));
     }
+
+    /// <summary>Exporters reach the delay of a flapping leader at different failovers. A vote of 0 in between would
+    /// resolve the page of the first one, and restart its delay.</summary>
+    private bool KeepsLosingLeaders(PageList list) =>
+        analysis.Outages.GetValueOrDefault(ProcessKey.Leader) is { IsLoop: true }
+        && list.Timers.Any(timer => timer.Trigger == PageTrigger.LeaderFlapping);
 
     /// <summary>Returns the pages of failed disks that have ended in this sidecar. A sidecar that was away takes those
     /// failures for new ones, and needs to be overruled.</summary>
