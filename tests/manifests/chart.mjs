@@ -122,7 +122,7 @@ describe("rendered manifests", () => {
   test("the chart renders with the values of 1.4.0, which --reuse-values keeps", () => {
     const added = { ingress: null, namespaceOverride: null, extraManifests: null, image: { registry: null }, rules: { profile: null, watchdog: null, ownTicketNames: null } };
     const site = [example("production"), example("alertmanager")];
-    assert.deepEqual(render(...site, added), render(...site, { rules: { profile: "classic", watchdog: false } }));
+    assert.deepEqual(render(...site, added), render(...site, { ingress: { enabled: false }, rules: { profile: "classic", watchdog: false } }));
   });
 
   test("dashboards equal their source files", () => {
