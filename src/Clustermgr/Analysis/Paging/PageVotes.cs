@@ -28,7 +28,8 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
             .Where(all => evidence.CanRuleOut(all.Kind) && !undecided.Exists(key => key.Kind == all.Kind))
             .Where(all => all.Kind != PageKind.QuorumDown || list.At >= list.QuorumVoteFrom)
             .Concat(list.Resolved.Where(evidence.CanSee).Select(page => page.Key))
-            .Concat(evidence.Working.Except(FindUnsteady()))
+            .Concat(evidence.Working)
+            .Except(FindUnsteady())
             .Concat(evidence.CanSee(PageKind.DiskBroken) ? FindHandledDisks(current) : [])
             .Except(current)
             .Where(key => key.Kind != PageKind.QuorumDown || !KeepsLosingLeaders(list));
