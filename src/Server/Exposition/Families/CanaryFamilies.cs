@@ -10,8 +10,8 @@ internal static class CanaryFamilies
     private const string Labels = "host endpoint";
 
     private const string Absent =
-        "`host` is the access service, and `endpoint` is `put`, `get` or `delete`. Absent without a "
-        + "canary, and before its first request.";
+        "`host` is the access service, and `endpoint` is `put`, `get` or `delete`. Absent without a canary, and "
+        + "before its first request.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -35,8 +35,7 @@ internal static class CanaryFamilies
             "clustermgr_canary_last_success_timestamp_seconds",
             Labels,
             "Unix time of the canary's last request that worked.",
-            "`host` is the access service, and `endpoint` is `put`, `get` or `delete`. Absent until a "
-                + "request has worked.",
+            "Absent until a request has worked.",
             GetSteps,
             (lines, step) => lines.Add(SampleValue.Time(step.LastSuccess), step.Access, step.Name)
         ),
@@ -44,7 +43,7 @@ internal static class CanaryFamilies
             "clustermgr_canary_certificate_expiry_timestamp_seconds",
             "host",
             "Unix time at which the TLS certificate of the access service expires.",
-            "`host` is the access service. Absent without a canary, and without TLS.",
+            "Absent without a canary, and without TLS.",
             analysis => analysis.Snapshot.Canaries,
             (lines, canary) => lines.Add(SampleValue.Time(canary.CertificateExpiresAt), canary.Access)
         ),

@@ -18,8 +18,8 @@ internal static class ConditionFamilies
             Labels,
             "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
             "A condition is usually left out while its value is 0. A few, such as quorum_lost, are also reported as "
-                + "0. If several exporters watch a cluster, one exporter's 0 overrules the others' 1, because they "
-                + "may just be partitioned. Absent until every member was polled.",
+                + "0. If exporters disagree, the rules trust the 0, because an exporter that reports 1 may just be "
+                + "partitioned. Absent until every member was polled.",
             analysis =>
                 analysis.Diagnosis.Conditions.Where(condition =>
                     condition.State != ConditionState.No
@@ -35,8 +35,8 @@ internal static class ConditionFamilies
                 "clustermgr_condition_info",
                 $"cluster {Labels} title text",
                 "Description of a condition that holds.",
-                "Absent while no condition holds. If the condition can no longer be checked, the series stays, "
-                    + "and its text says when the condition was last seen."
+                "Absent while the exporter sees no symptom. If the condition can no longer be checked, the series "
+                    + "stays, and its text says when the condition was last seen."
             ),
             (lines, scraped) =>
             {

@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class DiskFamilies
 {
-    private const string Absent = "Absent while the list is unread or stale.";
+    private const string Absent = "Absent without a recent list from clustermgr.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -52,9 +52,8 @@ internal static class DiskFamilies
             "clustermgr_disk_units",
             "disk_id idc state",
             "Units that are still on a failed or dropped disk. Do not remove the device before this is 0.",
-            "/volume/unit/list. The exporter counts the units of at most 32 disks in one poll, and those of "
-                + "the other disks in later polls. A repaired or dropped disk can still hold units. Absent for a "
-                + $"disk that was not checked yet. {Absent}",
+            "/volume/unit/list. Each poll checks at most 32 disks. Even a repaired disk can still hold units. Absent "
+                + $"until the disk was checked. {Absent}",
             GetDisks,
             (lines, analysis, record) =>
             {
@@ -107,11 +106,9 @@ internal static class DiskFamilies
             "clustermgr_repair_target_hosts",
             "disk_id idc",
             "Hosts that are sure to be available as a target for the repair of this disk.",
-            "The exporter counts the other live blobnodes with a free chunk in the disk's IDC. It then "
-                + "subtracts the number of other units that one volume has in that IDC, because a host cannot hold "
-                + "two units of one volume. For example, 6 other hosts and 3 other units in the IDC leave 3 "
-                + "targets. At 0, the repair can be blocked although chunks are free. Absent whenever "
-                + "clustermgr_hosts_spare is absent.",
+            "A target is a live blobnode in the same IDC that has a free chunk, and holds no unit of the volume. If "
+                + "6 other hosts have free chunks and a volume already uses 3, the value is 3. At 0, the repair can "
+                + "be blocked although chunks are free. Absent whenever clustermgr_hosts_spare is absent.",
             analysis => DiskFacts.GetRepairTargets(analysis.Storage),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),

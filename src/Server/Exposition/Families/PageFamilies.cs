@@ -60,10 +60,9 @@ internal static class PageFamilies
             "This exporter's vote on each paging alert: 1 if the alert should fire, 0 if the exporter can "
                 + "rule out its fault.",
             "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to page. "
-                + "`subject` names what is faulty, such as a disk or a member. Healthy subjects usually have no "
-                + "series. Instead, each page has one series with an empty `subject`. A 0 in that series applies to "
-                + "every subject that has no series of its own. A page names up to 20 subjects, and reports any "
-                + "further ones together, under the subject `others`.",
+                + "`subject` names what is faulty, such as a disk or a member. A 0 with an empty `subject` means "
+                + "that all subjects without their own series are healthy. After the first 20 subjects, the rest "
+                + "share the subject `others`.",
             (lines, analysis) =>
             {
                 foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
@@ -88,7 +87,7 @@ internal static class PageFamilies
             "clustermgr_ticket",
             "cluster ticket subject host disk_id title advice",
             "1 for a ticket that is firing in this exporter, 0 for one that is pending.",
-            "`ticket` is its name, such as MemberDown. `title` and `advice` are empty until the ticket "
+            "`ticket` is the alert's name, such as MemberDown. `title` and `advice` are empty until the ticket "
                 + "fires, and are then refreshed every 5 minutes. Absent while no ticket is pending or firing."
         ),
         (lines, tickets) =>

@@ -33,9 +33,8 @@ internal static class PeerFamilies
         PerPeer(
             "clustermgr_raft_peer_active",
             "1 if the peer is active, 0 once the leader has reported it as inactive for 15 s.",
-            "peers[].active. The exporter waits 15 s, because that field is often false for a moment. The "
-                + "leader itself is always active. In the exporter's first 15 s, a peer that the leader reports as "
-                + "inactive may have no series yet.",
+            "peers[].active. The exporter waits 15 s, because that field is often false for a moment. An inactive "
+                + "peer may have no series in the exporter's first 15 s.",
             peer => peer.Active
         ),
         PerFollower(
@@ -89,7 +88,7 @@ internal static class PeerFamilies
 
     // On real clusters a healthy leader may report itself as inactive or in StateProbe.
     private const string NoLeaderNorOwnRow =
-        "Absent while no member answers as leader. Omitted for the leader, whose own value is unreliable.";
+        "Absent while no member answers as leader. The leader's own value is unreliable, and omitted.";
 
     private static FamilyRenderer<ClusterAnalysis> PerPeer(
         string name,

@@ -45,9 +45,9 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_quorum_margin",
             "Fault tolerance: how many more voters can fail before the quorum is lost.",
-            "A voter counts if it answers and is not partitioned. A negative value means that the quorum is lost. A "
-                + "partitioned sidecar also reports a negative value, so take the maximum of all sidecars. Absent "
-                + "until a leader has listed the voters, and while no member answers.",
+            "A voter is healthy if it answers and is not partitioned. A negative value means that the quorum is "
+                + "lost. A partitioned sidecar also reports a negative value, so take the maximum of all sidecars. "
+                + "Absent until a leader has listed the voters, and while no member answers.",
             analysis => analysis.Polled.Raft.QuorumMargin
         ),
         PerCluster(
@@ -75,19 +75,19 @@ internal static class QuorumFamilies
             "clustermgr_clients_can_write",
             "member",
             "1 if this member tells access services that the cluster is writable, 0 if not.",
-            "If the value is 0, clustermgr_client_write_obstacle_info has the reason. The access service asks a "
-                + "random member every 3 s, and writes only if read_only is false and writable_space is above 0. "
-                + "Absent while the member does not answer or reports no disk.",
+            "If the value is 0, clustermgr_client_write_obstacle_info has the reason. Writable means that read_only "
+                + "is false and writable_space is above 0. Absent while the member does not answer or reports no "
+                + "disk.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) => lines.Add(memberWrites.Second?.CanWrite, memberWrites.First.Name)
         ),
         PerCluster(
             "clustermgr_cluster_can_write",
             "1 if clients can write to the cluster, 0.5 if only some writes succeed, 0 if none do.",
-            "After repeated failures, the value stays below 1 until two minutes pass without one. The value comes "
-                + "from the canary and from the requests of real clients. If neither is configured, the value is "
-                + "inferred from the health of members and proxies. Absent while the exporter cannot tell, as in a "
-                + "sidecar that knows no other member or has lost its network.",
+            "After repeated failures, the value stays below 1 until two minutes pass without a failure. The value "
+                + "comes from the canary and from the requests of real clients. If neither is configured, the value "
+                + "is inferred from the health of members and proxies. Absent while the exporter cannot tell, for "
+                + "example in a sidecar that has lost its network.",
             analysis =>
                 !SeesClients(analysis.Polled.Snapshot)
                     ? default
@@ -126,9 +126,8 @@ internal static class QuorumFamilies
             "member",
             "1 if a majority of healthy, caught-up voters remains without the member.",
             "The value is 0 while no leader answers. Absent until a leader has listed the voters. Also absent if the "
-                + "result depends on the health of a voter that the exporter has never reached. The sidecar of a "
-                + "follower has this series only once it has found the other members. A sidecar also reports each "
-                + "member whose own sidecar does not answer.",
+                + "result depends on the health of a voter that the exporter has never reached. If a member's "
+                + "sidecar is down, the other sidecars report this series for that member.",
             analysis =>
                 analysis
                     .Snapshot.Members.Zip(analysis.Raft.SafeToRestart)

@@ -40,7 +40,7 @@ internal static class SchedulerFamilies
             "task state",
             "Units to move off all disks that are being repaired or dropped: the total, and how many are done.",
             "The sums of clustermgr_disk_migration_jobs. Both `total` and `done` return to 0 when the last disk is "
-                + "empty. Absent while the list of all disks is unread or stale.",
+                + "empty. Absent without a recent disk list.",
             WriteMigrations
         ),
         Each(
@@ -98,8 +98,7 @@ internal static class SchedulerFamilies
             "clustermgr_task_errors_total",
             "task",
             "Errors of a background task, summed over all schedulers.",
-            "/stats: total_err_cnt of shard_repair and blob_delete. A scheduler resets its count when it "
-                + "restarts. "
+            "/stats: total_err_cnt of shard_repair and blob_delete. A scheduler resets its count when it restarts. "
                 + Absent,
             GetTasks,
             (lines, task) => lines.Add(task.Errors, task.Task)

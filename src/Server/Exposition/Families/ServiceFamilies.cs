@@ -14,8 +14,8 @@ internal static class ServiceFamilies
             "clustermgr_service_instances",
             "service idc status",
             "Registered instances of a service, online and offline.",
-            "An instance is online if /service/get lists it, and offline if only /service/list does. Absent while "
-                + "the list is unread or stale.",
+            "An instance is online if /service/get lists it, and offline if only /service/list does. Absent without "
+                + "a recent list from clustermgr.",
             analysis => analysis.Snapshot.Services.Counts,
             (lines, count) =>
             {
@@ -27,8 +27,7 @@ internal static class ServiceFamilies
             "clustermgr_service_offline_info",
             "service idc host",
             "Each instance that is registered but offline, at most 64 per service.",
-            "/service/list, /service/get. Absent while no instance is offline, and while the list is unknown "
-                + "or stale.",
+            "/service/list, /service/get. Absent without a recent list from clustermgr.",
             analysis => analysis.Snapshot.Services.Services.Values.SelectMany(service => service.Offline),
             (lines, instance) => lines.Add(true, instance.Service, instance.Idc, instance.Host)
         ),
@@ -36,9 +35,8 @@ internal static class ServiceFamilies
             "clustermgr_hosts",
             "service idc state",
             "Registered blobnodes, proxies and schedulers by state, such as healthy or down.",
-            "[The alerting reference](alerting-reference.md#the-state-of-a-process) explains each state, "
-                + "such as `healthy`, `down` and `hung`. Absent for each state whose count is 0, except for "
-                + "`healthy`.",
+            "[The alerting reference](alerting-reference.md#the-state-of-a-process) explains each state. Absent for "
+                + "each state whose count is 0, except for `healthy`.",
             analysis => analysis.Services.Hosts.All.GroupBy(host => (host.Service, host.Idc)),
             (lines, hosts) =>
             {

@@ -16,10 +16,9 @@ internal static class SpaceFamilies
             "clustermgr_space_capacity_bytes",
             "node_type",
             $"How much user data the disks can hold, after subtracting the space for parity. {CanBeOld}",
-            "total_space. With EC6P6, half of the units are parity, so the capacity is half of the raw "
-                + "space. If several code modes are enabled, the exporter calculates with the mode that has the "
-                + "most units. clustermgr computes the writable space in the same way. Absent for blobnodes while "
-                + $"the code modes are unknown. {Absent}",
+            "total_space. With EC6P6, half of the units are parity, so the capacity is half of the raw space. If "
+                + "several code modes are enabled, the exporter calculates with the mode that has the most units. "
+                + $"Absent for blobnodes while the code modes are unknown. {Absent}",
             GetNodeTypes,
             (lines, analysis, node) =>
                 lines.Add(
@@ -66,9 +65,8 @@ internal static class SpaceFamilies
             "Disks by state. Expired, read-only and new disks, and those of shardnodes, can be five minutes old.",
             "/disk/list, or else disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, "
                 + "dropping, dropped. The states overlap: an expired disk also counts as available. To count the "
-                + "disks that send no heartbeat, use the state `silent`, which also uses the exporter's probes. The "
-                + "state `expired` is clustermgr's own count. It can be too low, because a member forgets at a "
-                + $"restart which disks had expired. {Absent}",
+                + "disks that send no heartbeat, use the state `silent`. The state `expired` can be too low, because "
+                + $"a member forgets at a restart which disks had expired. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {

@@ -17,12 +17,11 @@ internal static class TaskFamilies
             "task state",
             "1 for the state that the task's switch is in, 0 for the other states.",
             "/config/get. A switch is `enabled` if it is set to `true`, and `disabled` if it is set to `false` or "
-                + "`Disable`. CubeFS ignores any other value, so the state is then `ineffective`. CubeFS's manual "
-                + "calls one switch vol_inspect, but its code reads volume_inspect. So vol_inspect is always "
-                + "`ineffective`. The states `ineffective` and `unset` are left out while their value is 0. If the "
-                + "exporter cannot read a switch, it reports only the state `unknown`. Absent for an unset switch "
-                + "that your version of CubeFS does not use, such as shard_disk_repair up to v3.5.3. "
-                + "[Polling](configuration.md#polling) says how often switches are read.",
+                + "`Disable`. CubeFS ignores any other value, so the state is then `ineffective`. The switch "
+                + "vol_inspect from CubeFS's manual is always `ineffective`: the correct name is volume_inspect. The "
+                + "states `ineffective` and `unset` are left out while their value is 0. If the exporter cannot read "
+                + "a switch, it reports only the state `unknown`. Absent for an unset switch that your version of "
+                + "CubeFS does not use, such as shard_disk_repair up to v3.5.3.",
             analysis => TaskSwitches.GetPresent(analysis.Snapshot),
             (lines, record) =>
             {

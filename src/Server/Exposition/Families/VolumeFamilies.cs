@@ -41,9 +41,8 @@ internal static class VolumeFamilies
             "clustermgr_volume_unlocking_info",
             "volume",
             "Each volume that is being unlocked, at most 20.",
-            "/v2/volume/list?status=4. CubeFS locks a volume against writes while it moves a unit, and "
-                + "unlocks the volume afterwards. The exporter reads the list every disk_interval. Absent if there "
-                + "is none.",
+            "/v2/volume/list?status=4. CubeFS locks a volume against writes while it moves a unit, and unlocks the "
+                + "volume afterwards. Absent if there is none.",
             analysis => analysis.Snapshot.UnlockingVolumes,
             (lines, volume) => lines.Add(true, $"{volume}")
         ),

@@ -11,9 +11,9 @@ namespace ClustermgrExporter.Exposition.Families;
 /// <summary>Metrics of the remaining redundancy of volumes, and of the free chunks of hosts.</summary>
 internal static class VolumeScanFamilies
 {
-    private const string Absent = "Needs volume_scan_interval. Absent without a recent complete scan.";
+    private const string Absent = "Absent without a recent volume scan (volume_scan_interval).";
 
-    private const string DiskSource = "/disk/list. Absent while the list of all disks is unread or stale.";
+    private const string DiskSource = "/disk/list. Absent without a recent disk list.";
 
     private const string Source = "/volume/list: code_mode, health_score.";
 
@@ -23,10 +23,10 @@ internal static class VolumeScanFamilies
             "clustermgr_volumes_degraded",
             "code_mode missing",
             "Volumes with units on unavailable disks, by code mode and number of such units.",
-            "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. The label "
-                + "`missing` is the number of unavailable units. A code mode that your site has defined appears as "
-                + "a number. code_mode is `unknown` if the exporter has not read it. If the units cannot be "
-                + "listed, the values come from the last volume scan. Absent if there is no such scan either.",
+            "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. The label `missing` "
+                + "is the number of unavailable units. code_mode is a number for a custom mode, and `unknown` until "
+                + "the mode was read. If the units cannot be listed, the values come from the last volume scan, or "
+                + "are absent without a scan.",
             analysis =>
                 GetDegraded(analysis.Whole)
                     .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
@@ -62,10 +62,9 @@ internal static class VolumeScanFamilies
             "clustermgr_volumes_tolerance",
             "code_mode of left",
             "Number of volumes, by how many more units they can lose.",
-            $"{Source} The label `left` is that number of units. If the label `of` is `data`, losing more "
-                + "than `left` units loses data. If `of` is `writes`, losing more than `left` units stops writes. "
-                + "If `left` is -1, the volume is already beyond that limit. Absent for code modes that the "
-                + $"exporter does not know. {Absent}",
+            $"{Source} The label `left` is how many units a volume can lose and stay readable (`of=data`) or writable "
+                + "(`of=writes`). If `left` is -1, the volume has already lost too many. Absent for code modes that "
+                + $"the exporter does not know. {Absent}",
             analysis => GetCounts(analysis).GroupBy(count => count.Key.Mode),
             (lines, mode) =>
             {
@@ -79,8 +78,7 @@ internal static class VolumeScanFamilies
         PerCluster(
             "clustermgr_volumes_unknown_code_mode",
             "Volumes whose code mode the exporter does not know.",
-            $"{Source} These are usually modes that your site has defined, which have numbers from 240 on. "
-                + $"{Absent}",
+            $"{Source} These are usually custom modes, numbered from 240. {Absent}",
             analysis => analysis.Snapshot.VolumeScan?.Unknown
         ),
         PerCluster(
@@ -138,7 +136,7 @@ internal static class VolumeScanFamilies
             "clustermgr_chunks_usable",
             "idc",
             "Free chunks that a repair can use: on normal, writable disks of live hosts.",
-            $"{DiskSource} A repair can use only the chunks in the IDC of the failed disk.",
+            $"{DiskSource}",
             analysis => analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.Usable, reserve.Idc)
         ),
@@ -155,11 +153,9 @@ internal static class VolumeScanFamilies
             "clustermgr_hosts_spare",
             "idc",
             "Blobnodes that the IDC can lose before it has too few for a new volume.",
-            $"{DiskSource} With clustermgr's setting host_aware, each unit of a volume needs its own live "
-                + "blobnode with a free chunk. If several code modes are enabled, the value is for the mode with "
-                + "the most units. At 0, one more failed host stops all writes. Absent if host_aware is off. The "
-                + "exporter assumes that host_aware is off if writes succeed although there are fewer hosts than "
-                + "units.",
+            $"{DiskSource} With clustermgr's setting host_aware, each unit of a volume needs its own live blobnode "
+                + "with a free chunk. If several code modes are enabled, the value is for the mode with the most "
+                + "units. At 0, one more failed host stops all writes. Absent if host_aware is off.",
             analysis => DiskFacts.GetSpareHosts(analysis.Storage),
             (lines, spare) => lines.Add(spare.Hosts, spare.Idc)
         ),
