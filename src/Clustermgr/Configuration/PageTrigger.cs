@@ -14,7 +14,7 @@ public sealed class PageTrigger
         IsOutage = true,
         Tolerance = default,
     };
-    public static readonly PageTrigger QuorumLost = new(10, "a new leader can pause that long")
+    public static readonly PageTrigger QuorumLost = new(10, "a newly elected leader can take that long to answer")
     {
         Page = PageKind.QuorumDown,
         IsOutage = true,
@@ -28,7 +28,7 @@ public sealed class PageTrigger
     };
     public static readonly PageTrigger LeaderFlapping = new(
         120,
-        "repeated periods without a leader add up. A rolling restart has up to 108 s of them"
+        "counts the total time without a leader, which is up to 108 s in a rolling restart"
     )
     {
         Tolerance = TimeSpan.FromSeconds(150),
@@ -41,7 +41,7 @@ public sealed class PageTrigger
     };
     public static readonly PageTrigger MemberIsolated = new(
         30,
-        "only the time in which the partitioned member rejects clients counts"
+        "counts only while the partitioned member rejects clients"
     );
     public static readonly PageTrigger ProxiesDown = new(60, "longer than the restart of a process")
     {
@@ -82,7 +82,7 @@ public sealed class PageTrigger
     };
     public static readonly PageTrigger ClientsCannotWrite = new(
         75,
-        "for failures inferred from the members. It does not begin again if another cause is blamed meanwhile"
+        "applies if the members' statistics imply that writes fail, whatever the cause"
     );
     public static readonly PageTrigger NoAllocatableVolumes = new(
         300,
