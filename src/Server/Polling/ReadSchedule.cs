@@ -174,6 +174,11 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         var running = FindRunningReads();
         while (true)
         {
+            // A disk that was counted before may be repaired by now. Its units must not add to those of the new one.
+            if (cluster.Switches.HasNewFailure && !Snapshot.LostUnits.Disks.IsEmpty)
+            {
+                await ListDisksAsync(ct);
+            }
             await cluster.Switches.CollectAfterFailureAsync(ct);
             var isCounted = await cluster.LostUnits.CollectAsync(ct);
             if (!isCounted || running.Count == 0)
