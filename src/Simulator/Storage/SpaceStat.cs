@@ -66,7 +66,7 @@ internal static class SpaceStat
                 [$"total_free_{unit}"] = Count(freeUnits),
                 ["total_oversold_free_chunk"] = master && !shardnodes ? Count(freeUnits) : null,
                 ["available"] = availableHere,
-                ["readonly"] = here.Count(disk => disk is { Status: SimulatedDiskStatus.Normal, Readonly: true }),
+                ["readonly"] = here.Count(disk => disk.Readonly),
                 ["expired"] = availableHere - live.Count(disk => disk.Host.Idc == idc),
                 ["broken"] = here.Count(disk => disk.Status == SimulatedDiskStatus.Broken),
                 ["repairing"] = here.Count(disk => disk.Status == SimulatedDiskStatus.Repairing),

@@ -57,6 +57,20 @@ public sealed class DiskNumbersTests : SimulatedPolling
     }
 
     [Fact]
+    public void AReadOnlyDiskThatBreaksStaysReadOnlyAsInTheStatistics()
+    {
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1) });
+        Play("disk 1 readonly", 0);
+        RefreshStatistics();
+
+        Play("disk 1 broken", 65);
+        var listed = FirstIdc;
+        RefreshStatistics();
+
+        Assert.All([listed, FirstIdc], idc => Assert.Equal((1, 1), (idc.Broken, idc.Readonly)));
+    }
+
+    [Fact]
     public void AUnitThatIsRepairedOntoABrokenDiskCountsAsLost()
     {
         Start(

@@ -91,7 +91,7 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         (string Name, Func<Disk, bool> Has)[] states =
         [
             ("available", IsAvailable),
-            ("readonly", disk => disk is { Status: SimulatedDiskStatus.Normal, Readonly: true }),
+            ("readonly", disk => disk.Readonly),
             ("silent", disk => IsAvailable(disk) && disk.Host.SilentSince is not null),
             ("broken", disk => disk.Status == SimulatedDiskStatus.Broken),
             ("repairing", disk => disk.Status == SimulatedDiskStatus.Repairing),

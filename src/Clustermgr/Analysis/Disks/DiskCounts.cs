@@ -40,7 +40,7 @@ internal sealed class DiskCounts(HostAnalysis services)
             return counted;
         }
 
-        listed = CountNormal(listed) ?? EstimateNormal(listed, counted, omitsDisks);
+        listed = CountNormal(listed, omitsDisks) ?? EstimateNormal(listed, counted, omitsDisks);
         return listed with { Expired = CountExpired(listed, counted) };
     }
 
@@ -51,7 +51,7 @@ internal sealed class DiskCounts(HostAnalysis services)
             : null;
 
     /// <summary>Null until the normal disks have been listed.</summary>
-    private IdcReading? CountNormal(IdcReading listed)
+    private IdcReading? CountNormal(IdcReading listed, bool omitsDisks)
     {
         if (Snapshot.HostChunks is not { } normal || !normal.Knows(listed.Idc))
         {
@@ -60,8 +60,23 @@ internal sealed class DiskCounts(HostAnalysis services)
 
         var hosts = normal.Hosts.Values.Where(host => host.Idc == listed.Idc).ToList();
         var (all, writable) = (hosts.Sum(host => host.Listed.Length), hosts.Sum(host => host.Disks));
-        return listed with { Total = all + CountLeft(listed), Available = writable, Readonly = all - writable };
+        var readOnly = all - writable + CountReadOnlyOutOfService(listed.Idc, omitsDisks);
+        return listed with
+        {
+            Total = all + CountLeft(listed),
+            Available = writable,
+            Readonly = Math.Max(readOnly, listed.Readonly ?? 0),
+        };
     }
+
+    /// <summary>A disk keeps its flag when it leaves service, and the statistics go on counting it.</summary>
+    private int CountReadOnlyOutOfService(string idc, bool omitsDisks) =>
+        Snapshot
+            .Disks.All.Where(record => record.Disk.Idc == idc && record.Disk.Readonly)
+            .Count(record =>
+                record.State is DiskState.Broken or DiskState.Repairing
+                || (record.State is DiskState.Repaired or DiskState.Dropped && !omitsDisks)
+            );
 
     /// <summary>Assumes that each disk that the statistics have yet to notice was writable.</summary>
     private static IdcReading EstimateNormal(IdcReading listed, IdcReading counted, bool omitsDisks)
