@@ -181,9 +181,18 @@ public sealed record ClientAnalysis(
                 )
             );
 
-    /// <summary>Whether all blobnodes are up again while the statistics of members still say otherwise.</summary>
+    /// <summary>Dead hosts do not explain a lack of writable space while their IDC has enough others.</summary>
+    private static bool CanDeadHostsExplain(DiskAnalysis storage, ClientAnswer answer) =>
+        storage
+            .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
+            .Any(host =>
+                answer.Obstacle != WriteObstacle.Hosts
+                || !DiskFacts.GetSpareHosts(storage).Any(spare => spare.Idc == host.Idc && spare.Hosts >= 0)
+            );
+
+    /// <summary>Whether enough blobnodes are up again while the statistics of members still say otherwise.</summary>
     private static bool AreHostsRecovering(DiskAnalysis storage, ClientAnswer answer) =>
-        !storage.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode).Any()
+        !CanDeadHostsExplain(storage, answer)
         && (
             storage.Snapshot.Services.GetReturnedBlobnodes(storage.Snapshot.At).Count > 0
             || (
