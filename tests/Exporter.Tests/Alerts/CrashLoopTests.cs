@@ -136,6 +136,14 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
         Assert.Equal(["ServiceOffline"], run.Alerts.TicketNames);
     }
 
+    [Fact]
+    public void AMemberThatWasRestartedOnceIsToBeStartedWhenTheQuorumIsLost()
+    {
+        var run = new Run(6, "120 kill 2; 180 start 2; 230 kill 1 2", "");
+
+        Assert.Contains("Start clustermgr on 10.0.0.1:9998, 10.0.0.2:9998", run.PageTexts[0], StringComparison.Ordinal);
+    }
+
     public static TheoryData<string, string> RoutineWork =>
         [
             .. from steps in (

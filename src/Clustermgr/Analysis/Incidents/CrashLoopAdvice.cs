@@ -6,7 +6,8 @@ namespace Clustermgr.Analysis.Incidents;
 /// <summary>Starting a process does not help if it comes back by itself, and goes down again.</summary>
 internal static class CrashLoopAdvice
 {
-    /// <param name="failsClients">If true, the second outage is enough: its page may be the only notification.</param>
+    /// <param name="failsClients">If true, the second outage is enough: its page may be the only notification.
+    /// Members are the exception, because each loss of the quorum pages.</param>
     public static Fault Apply(ConditionAnalysis analysis, Cause cause, Fault fault, bool failsClients)
     {
         // A hung member must still be stopped, and then started.
@@ -15,9 +16,8 @@ internal static class CrashLoopAdvice
             .SelectMany(step => step.Targets);
         var started = fault.Remediation.Where(Starts).SelectMany(step => step.Targets).Except(stopped).ToHashSet();
         var looping = analysis
-            .Outages.Values.Where(series =>
-                (series.IsLoop || failsClients) && series.ReturnsByItself(analysis.Snapshot.At)
-            )
+            .Outages.Values.Where(series => series.ReturnsByItself(analysis.Snapshot.At))
+            .Where(series => series.IsLoop || (failsClients && series.Process.Service != ProcessKey.Member))
             .Select(series => series.Process)
             .Where(process => started.Contains(process.Name))
             .OrderBy(process => process.Name, StringComparer.Ordinal)
