@@ -144,6 +144,20 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
         Assert.Contains("Start clustermgr on 10.0.0.1:9998, 10.0.0.2:9998", run.PageTexts[0], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void AnEarlierRestartDoesNotHoldThePageOfASingleOutage()
+    {
+        // Without traffic, only the vote on this very page can resolve it.
+        var run = new Run(
+            12,
+            "120 service PROXY off z1; 145 service PROXY on z1; 240 service PROXY off; 340 traffic 0; "
+                + "360 service PROXY on",
+            "access"
+        );
+
+        Assert.InRange(run.Alerts.Pages.Max(page => page.To).TotalSeconds, 360, 480);
+    }
+
     public static TheoryData<string, string> RoutineWork =>
         [
             .. from steps in (

@@ -27,9 +27,10 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
         return Kinds
             .Where(all => evidence.CanRuleOut(all.Kind) && !undecided.Exists(key => key.Kind == all.Kind))
             .Where(all => all.Kind != PageKind.QuorumDown || list.At >= list.QuorumVoteFrom)
-            .Concat(list.Resolved.Where(evidence.CanSee).Select(page => page.Key))
-            .Concat(evidence.Working)
-            .Except(FindUnsteady())
+            .Concat(
+                list.Resolved.Where(page => evidence.CanSee(page) && !HasCrashedSince(page)).Select(page => page.Key)
+            )
+            .Concat(evidence.Working.Except(FindUnsteady()))
             .Concat(evidence.CanSee(PageKind.DiskBroken) ? FindHandledDisks(current) : [])
             .Except(current)
             .Where(key => key.Kind != PageKind.QuorumDown || !KeepsLosingLeaders(list));
@@ -70,6 +71,11 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
                 series.Count > 1 || analysis.Snapshot.At - series.UpAt < analysis.Snapshot.Settings.Paging.HoldDown
             )
             .SelectMany(series => GetKeys(series.Process));
+
+    private bool HasCrashedSince(Page resolved) =>
+        analysis.Outages.Values.Any(series =>
+            series.DownAt > resolved.GoneSince && GetKeys(series.Process).Contains(resolved.Key)
+        );
 
     private PageKey[] GetKeys(ProcessKey process)
     {
