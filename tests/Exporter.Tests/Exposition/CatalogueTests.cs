@@ -68,6 +68,7 @@ public sealed class CatalogueTests
                         or "clustermgr_worst_volume_units_left"
                         or "clustermgr_intact_volume_units_left"
                         or "clustermgr_other_member_up"
+                        or "clustermgr_other_member_safe_to_restart"
                         or "clustermgr_disk_migration_jobs_per_second"
                         or "clustermgr_disk_migration_remaining_seconds"
                     )

@@ -126,16 +126,19 @@ internal static class QuorumFamilies
             "member",
             "1 if a majority of healthy, caught-up voters remains without the member.",
             "The value is 0 while no leader answers. Absent until a leader has listed the voters. Also absent if the "
-                + "result depends on the health of a voter that the exporter has never reached. If a member's "
-                + "sidecar is down, the other sidecars report this series for that member.",
+                + "result depends on the health of a voter that the exporter has never reached.",
+            analysis => analysis.Snapshot.Members.Zip(analysis.Raft.SafeToRestart),
+            (lines, member) => lines.Add(member.Second, member.First.Name)
+        ),
+        Each(
+            "clustermgr_other_member_safe_to_restart",
+            "member",
+            "1 if a member whose own sidecar is down is safe to restart.",
+            "Only the sidecars of the other members have this series.",
             analysis =>
                 analysis
-                    .Snapshot.Members.Zip(analysis.Raft.SafeToRestart)
-                    .Concat(
-                        analysis
-                            .Whole.Snapshot.Members.Zip(analysis.Whole.Raft.SafeToRestart)
-                            .Where(member => analysis.StandsInFor(member.First))
-                    ),
+                    .Whole.Snapshot.Members.Zip(analysis.Whole.Raft.SafeToRestart)
+                    .Where(member => analysis.StandsInFor(member.First)),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),
     ];
