@@ -202,7 +202,8 @@ internal sealed class SimulationState
     /// <summary>Whether clustermgr lists the service instance as live in /service/get.</summary>
     public bool IsListedLive(SimulatedService service)
     {
-        var expiry = service.Name == SimulatedAccess.Proxy ? Options.Timings.ProxyExpiry : TimeSpan.Zero;
+        var expiry =
+            service.Name == SimulatedAccess.Proxy ? Options.Timings.ProxyExpiry : Options.Timings.ServiceExpiry;
         return service.Online
             ? !(Now - Heartbeats.GetWaitingSince(service.Host) > Options.Timings.HeartbeatExpiry + expiry)
             : Now - service.OfflineSince < expiry;

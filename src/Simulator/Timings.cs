@@ -88,6 +88,10 @@ public sealed record Timings
     /// <summary>How long clustermgr still lists a dead proxy as live.</summary>
     public TimeSpan ProxyExpiry { get; init; } = TimeSpan.FromSeconds(180);
 
+    /// <summary>How long any other dead service is still listed as live. On a real cluster, the disks of a blobnode can
+    /// expire first.</summary>
+    public TimeSpan ServiceExpiry { get; init; }
+
     /// <summary>clustermgr's heartbeat_expire_interval_s: a disk expires after this long without a heartbeat.</summary>
     public TimeSpan HeartbeatExpiry { get; init; } = TimeSpan.FromSeconds(60);
 }

@@ -46,6 +46,22 @@ public sealed class DiskNumbersTests : SimulatedPolling
     }
 
     [Fact]
+    public void ARefreshAtTheEndOfARestartLeavesNoDiskSilent()
+    {
+        var timings = new Timings { ServiceExpiry = TimeSpan.FromSeconds(70) };
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1), Timings = timings });
+        Play("host 1 off", 62);
+        Cluster.Update(() => Cluster.State.Raft.Members.ForEach(Cluster.State.Refresh));
+
+        Play("host 1 on", 60);
+
+        Assert.Empty(Analysis.Snapshot.Services.GetReturnedBlobnodes(Analysis.Snapshot.At));
+        Assert.Equal((3, 0), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
+        Assert.Null(Risk.UnknownReason);
+        Assert.Empty(Analysis.Incidents);
+    }
+
+    [Fact]
     public void AReadOnlyDiskIsCountedAsSoonAsTheStatisticsHaveIt()
     {
         Start(Release);

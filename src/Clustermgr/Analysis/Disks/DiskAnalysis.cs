@@ -30,7 +30,10 @@ public sealed class DiskAnalysis
         _leaderStat = new(() => new DiskCounts(services).Update(raft.Leader?.Reading));
         ReturnedBlobnodes =
         [
-            .. Snapshot.Services.GetReturnedBlobnodes(Snapshot.At).Except(services.Hosts.UnusableBlobnodes),
+            .. Snapshot
+                .Services.GetReturnedBlobnodes(Snapshot.At)
+                .Concat(FindRestartedBlobnodes())
+                .Except(services.Hosts.UnusableBlobnodes),
             .. raft.AreHeartbeatsUnreliable(Snapshot.At)
                 ? []
                 : services.Hosts.Get(Liveness.Running).Select(host => host.Url),
@@ -161,6 +164,14 @@ public sealed class DiskAnalysis
         // Only an open DiskHung stands in for DiskBroken.
         bool IsPagedOrFailed(ulong id) => Health.Get(DiskHealth.Failed).Any(disk => disk.Id == id) || isPaged(id);
     }
+
+    /// <summary>A heartbeat can expire and return between two reads of the live services. The probes still see that
+    /// outage.</summary>
+    private IEnumerable<string> FindRestartedBlobnodes() =>
+        from series in Memory.Outages.Values
+        where series.Process.Service == ServiceRecord.Blobnode
+        where Snapshot.At - (series.UpAt ?? series.DownAt) < Thresholds.StatisticsRefreshDelay
+        select series.Process.Address;
 
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
     /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
