@@ -364,7 +364,8 @@ public static class Messages
     public static Message MountDisks(Message paths) =>
         Of($"Check the device at {paths}; only if it works, mount it and restart the blobnode.");
 
-    public static Message ReadCrashLog(Message names) => Of($"Read the log of {names}: the process keeps failing.");
+    public static Message ReadCrashLog(Message names) =>
+        Of($"Read the log of {names}: the process keeps failing. If it stays down, start it.");
 
     public static Message CheckCertificate(Message names, string failure) =>
         Of($"Check the certificates for {names} ({failure}).");
