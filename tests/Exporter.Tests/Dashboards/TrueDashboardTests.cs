@@ -72,6 +72,21 @@ public sealed class TrueDashboardTests
             TruePanel.All.SelectMany(panel => panel.Queries).Concat(DashboardRun.QueriesOfAlerts).Order()
         );
 
+    [Theory, InlineData("running", 0), InlineData("down", 1)]
+    public async Task TasksStopWithTheirSchedulerAndNotWithItsHeartbeat(string state, int stopped)
+    {
+        var input = new InputSeries(TimeSpan.FromSeconds(15));
+        input.Add([
+            new("""clustermgr_task_switch{cluster="prod",task="disk_repair",state="enabled"}""", "1"),
+            new("""clustermgr_service_instances{cluster="prod",service="scheduler",status="online"}""", "0"),
+            new($$"""clustermgr_hosts{cluster="prod",service="scheduler",state="{{state}}"}""", "2"),
+        ]);
+
+        var shown = await ShippedQueries.EvaluateAsync(input, [TimeSpan.Zero], TestContext.Current.CancellationToken);
+
+        Assert.Equal(stopped, Assert.Single(shown[("cluster/Tasks not running/A", TimeSpan.Zero)]).Value);
+    }
+
     [Fact]
     public async Task ASidecarThatReachesOnlyItsOwnIdcDoesNotSpoilTheWrites()
     {
