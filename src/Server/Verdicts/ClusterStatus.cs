@@ -122,6 +122,8 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
         {
             return Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? "";
         }
-        return alert is { Page: { } page, Incident: not null } ? $"{page.Title}." : alert.Sentence;
+        return alert is { Page: { } page, Incident: not null }
+            ? $"{PageText.Create(page, Analysis.Snapshot).Title}."
+            : alert.Sentence;
     }
 }

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Documents;
 using ClustermgrSimulator.Access;
 
 namespace ClustermgrExporter.Tests.Alerts;

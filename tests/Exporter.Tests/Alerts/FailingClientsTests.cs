@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Paging;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Cli.RulesAndDashboards;
 

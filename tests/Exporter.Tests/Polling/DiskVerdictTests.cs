@@ -169,7 +169,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
         Assert.Equal(PageKind.DiskBroken, Assert.Single(Analysis.Paging.Open).Key.Kind);
 
         Play("disk 5 repaired", seconds: 70);
-        var text = Documents.PageText.Create(Assert.Single(Analysis.Paging.Open), Analysis.Snapshot);
+        var text = PageText.Create(Assert.Single(Analysis.Paging.Open), Analysis.Snapshot);
         Assert.StartsWith("Replace the disk", text.Advice, StringComparison.Ordinal);
     }
 

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.Tests.Numbers;
 
 namespace ClustermgrExporter.Tests.Polling;
@@ -62,6 +61,18 @@ public sealed class PageWordsTests : SimulatedPolling
 
         Assert.Contains("certificate", Text.Title, StringComparison.Ordinal);
         Assert.Contains(advice, Text.Advice, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void StatusShowsTheSameTitleAsTheNotification()
+    {
+        using var run = new MeasuredRun("60 disk 5 repairing; 200 disk 20 broken; 260 disk 5 repaired").PlayUntil(300);
+        var status = run.Exporter.Page;
+
+        var alert = status.Alerts.Single(alert => alert.Page?.Key.Disk == "5");
+
+        Assert.NotNull(alert.Incident);
+        Assert.StartsWith("The data of disk 5 is repaired", status.GetDetail(alert), StringComparison.Ordinal);
     }
 
     [Fact]

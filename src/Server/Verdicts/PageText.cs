@@ -3,7 +3,7 @@ using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
 
-namespace ClustermgrExporter.Documents;
+namespace ClustermgrExporter.Verdicts;
 
 /// <summary>The texts of an open page. While its fault is not seen, they give neither an all-clear nor old
 /// details.</summary>
