@@ -62,6 +62,17 @@ public sealed class DiskNumbersTests : SimulatedPolling
     }
 
     [Fact]
+    public void TheDisksOfABlobnodeThatNeverFinishesStartingStaySilent()
+    {
+        Start(Release with { Timings = new() { ServiceExpiry = TimeSpan.FromDays(1) } });
+
+        Play("host 1 off", 600);
+
+        Assert.Single(Analysis.Services.Hosts.Get(Liveness.Starting));
+        Assert.Equal(3, Analysis.Storage.CountExpired("blobnode", FirstIdc));
+    }
+
+    [Fact]
     public void AReadOnlyDiskIsCountedAsSoonAsTheStatisticsHaveIt()
     {
         Start(Release);

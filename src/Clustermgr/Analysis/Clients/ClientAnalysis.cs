@@ -182,13 +182,18 @@ public sealed record ClientAnalysis(
             );
 
     /// <summary>Dead hosts do not explain a lack of writable space while their IDC has enough others.</summary>
-    private static bool CanDeadHostsExplain(DiskAnalysis storage, ClientAnswer answer) =>
-        storage
-            .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
-            .Any(host =>
-                answer.Obstacle != WriteObstacle.Hosts
-                || !DiskFacts.GetSpareHosts(storage).Any(spare => spare.Idc == host.Idc && spare.Hosts >= 0)
-            );
+    private static bool CanDeadHostsExplain(DiskAnalysis storage, ClientAnswer answer)
+    {
+        var hosts = storage.Services.Hosts;
+        return hosts
+            .GetUnavailable(ServiceRecord.Blobnode)
+            .Any(host => answer.Obstacle != WriteObstacle.Hosts || !HasEnoughHosts(host.Idc));
+
+        // The spare hosts include those that are still starting, or run without their disks.
+        bool HasEnoughHosts(string idc) =>
+            DiskFacts.GetSpareHosts(storage).Any(spare => spare.Idc == idc && spare.Hosts >= 0)
+            && !hosts.Unhealthy.Any(host => host.Idc == idc && host.Liveness is Liveness.Starting or Liveness.DiskLost);
+    }
 
     /// <summary>Whether enough blobnodes are up again while the statistics of members still say otherwise.</summary>
     private static bool AreHostsRecovering(DiskAnalysis storage, ClientAnswer answer) =>

@@ -4,6 +4,7 @@ using Clustermgr.Analysis.Members;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 
@@ -14,6 +15,9 @@ namespace Clustermgr.Analysis.Disks;
 public sealed class DiskAnalysis
 {
     private static readonly TimeSpan HangRetention = TimeSpan.FromMinutes(2);
+
+    /// <summary>A heartbeat expires after an outage of 30 to 60 s, of which the probes miss a part.</summary>
+    private static readonly TimeSpan MayExpireAfter = TimeSpan.FromSeconds(25);
 
     // These visit every disk or host, and most analyses are replaced before anything reads them.
     private readonly Lazy<DiskHealths> _health;
@@ -170,6 +174,8 @@ public sealed class DiskAnalysis
     private IEnumerable<string> FindRestartedBlobnodes() =>
         from series in Memory.Outages.Values
         where series.Process.Service == ServiceRecord.Blobnode
+        where series.GetDowntime(Snapshot.At) >= MayExpireAfter
+        where Services.Hosts.Find(series.Process.Address)?.Probes.Verdict == ProbeOutcome.Answers
         where Snapshot.At - (series.UpAt ?? series.DownAt) < Thresholds.StatisticsRefreshDelay
         select series.Process.Address;
 
