@@ -152,6 +152,11 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private bool HaveCountsChanged =>
         !IsQuorumInDoubt && CountAbnormalDisks() is { } counts && counts != _listedDiskCounts;
 
+    private bool HasUnlistedFailure =>
+        Analysis
+            .Storage.Health.Get(DiskHealth.Failed)
+            .Any(disk => !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id));
+
     private Task<bool> ListDisksAsync(CancellationToken ct)
     {
         if (_listing.IsCompleted)
@@ -174,12 +179,14 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         var running = FindRunningReads();
         while (true)
         {
+            var hasNewFailure = cluster.Switches.HasNewFailure;
+            await cluster.Switches.CollectAfterFailureAsync(ct);
+
             // A disk that was counted before may be repaired by now. Its units must not add to those of the new one.
-            if (cluster.Switches.HasNewFailure && !Snapshot.LostUnits.Disks.IsEmpty)
+            if (hasNewFailure && HasUnlistedFailure && !Snapshot.LostUnits.Disks.IsEmpty)
             {
                 await ListDisksAsync(ct);
             }
-            await cluster.Switches.CollectAfterFailureAsync(ct);
             var isCounted = await cluster.LostUnits.CollectAsync(ct);
             if (!isCounted || running.Count == 0)
             {
@@ -197,11 +204,8 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private bool AreDisksDue()
     {
         var due = Snapshot.At - config.SchedulerInterval + (config.PollInterval / 2);
-        var hasUnlistedFailure = Analysis
-            .Storage.Health.Get(DiskHealth.Failed)
-            .Any(disk => !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id));
         return HaveCountsChanged
-            || (hasUnlistedFailure && Snapshot.At - _disksListedAt >= FailureRecheckInterval)
+            || (HasUnlistedFailure && Snapshot.At - _disksListedAt >= FailureRecheckInterval)
             || (
                 config.SchedulerInterval > TimeSpan.Zero
                 && _disksListedAt <= due
