@@ -134,7 +134,7 @@ internal static class QuorumFamilies
             "clustermgr_other_member_safe_to_restart",
             "member",
             "1 if a member whose own sidecar is down is safe to restart.",
-            "Only the sidecars of the other members have this series.",
+            "Absent while the member's own sidecar answers, and in a central exporter.",
             analysis =>
                 analysis
                     .Whole.Snapshot.Members.Zip(analysis.Whole.Raft.SafeToRestart)
