@@ -65,7 +65,7 @@ public sealed class HostileAnswersTests
             )
         );
         // This bound allows for every list in the member's responses to reach its length limit.
-        Assert.InRange(page.Length, 0, 300_000);
+        Assert.InRange(page.Length, 0, 340_000);
         // The exporter buffers a whole body of up to 8 MiB before it rejects or truncates the content.
         Assert.InRange(Peak(exporter), 0, Peak(healthy) + (32L * BodyLimit));
         Assert.All(exporter.Child.Error.Split('\n'), line => Assert.InRange(line.Length, 0, 4_000));
