@@ -11,7 +11,8 @@ public sealed class TrueNumbersTests
 
     /// <summary>Seeds with rare combinations of faults.</summary>
     private const string RareSeeds =
-        "1798839239,1798839273,1798860784,1798860839,1798875214,1798875265,1798875281,1798883885,1798909950";
+        "1798839239,1798839273,1798860784,1798860839,1798875214,1798875265,1798875281,1798883885,"
+        + "1798909950,1798917701";
 
     /// <summary>Each fault, and the command that ends it.</summary>
     private static readonly (string Begin, string End)[] Faults =

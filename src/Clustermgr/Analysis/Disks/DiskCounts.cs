@@ -59,15 +59,24 @@ internal sealed class DiskCounts(HostAnalysis services)
         }
 
         var hosts = normal.Hosts.Values.Where(host => host.Idc == listed.Idc).ToList();
-        var (all, writable) = (hosts.Sum(host => host.Listed.Length), hosts.Sum(host => host.Disks));
+        var all = hosts.Sum(host => host.Listed.Length) + CountJustDropped(listed.Idc, normal);
+        var writable = hosts.Sum(host => host.Disks);
+        var total = all + CountLeft(listed);
         var readOnly = all - writable + CountReadOnlyOutOfService(listed.Idc, omitsDisks);
         return listed with
         {
-            Total = all + CountLeft(listed),
+            // A disk that has just failed can be missing from both lists.
+            Total = total < listed.Total ? listed.Total : total,
             Available = writable,
             Readonly = Math.Max(readOnly, listed.Readonly ?? 0),
         };
     }
+
+    /// <summary>Counts the disks that have left the list of normal disks, but are still listed as dropping.</summary>
+    private int CountJustDropped(string idc, HostChunks normal) =>
+        Snapshot
+            .Disks.All.Where(record => record.Disk.Idc == idc && record.State == DiskState.Dropping)
+            .Count(record => normal.GetDisks(record.Disk.Host).All(disk => disk.Id != record.Disk.Id));
 
     /// <summary>A disk keeps its flag when it leaves service, and the statistics go on counting it.</summary>
     private int CountReadOnlyOutOfService(string idc, bool omitsDisks) =>
