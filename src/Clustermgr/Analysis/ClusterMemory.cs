@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;

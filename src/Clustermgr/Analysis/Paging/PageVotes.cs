@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Configuration;
 
 namespace Clustermgr.Analysis.Paging;

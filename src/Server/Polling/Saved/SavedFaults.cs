@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Collection;

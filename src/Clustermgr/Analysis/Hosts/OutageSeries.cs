@@ -1,4 +1,4 @@
-namespace Clustermgr.Analysis.Conditions;
+namespace Clustermgr.Analysis.Hosts;
 
 /// <summary>The outages of one process that follow each other closely, as when a supervisor keeps restarting
 /// it.</summary>
