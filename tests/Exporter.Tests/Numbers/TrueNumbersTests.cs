@@ -72,6 +72,20 @@ public sealed class TrueNumbersTests
         Assert.Empty(new NumberJudge(run).FindMistakes());
     }
 
+    [Theory, Trait("Run", "release")]
+    // The last reading has 9% of failures, after others with 100%. It is taken for one second of a total outage.
+    [InlineData(1798920267, "writes are said to resume at 801 s")]
+    // Hosts are probed in turn, so one host of a dead IDC is found a poll before the others.
+    [InlineData(1798920270, "564 s: (volumes_degraded, code_mode=EC6P6,missing=1) is 79")]
+    public void AKnownDefectIsTheOnlyMistakeOfItsSeed(int seed, string mistake)
+    {
+        var (steps, end) = Draw(seed);
+
+        using var run = new MeasuredRun(steps, new() { Seed = (ulong)seed }).PlayUntil(end + Aftermath);
+
+        Assert.StartsWith(mistake, Assert.Single(new NumberJudge(run).FindMistakes()), StringComparison.Ordinal);
+    }
+
     /// <summary>Draws four faults, which may overlap. Consecutive seeds begin with different ones.</summary>
     private static (string Steps, int End) Draw(int seed)
     {
