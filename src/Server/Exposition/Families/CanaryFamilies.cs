@@ -43,7 +43,7 @@ internal static class CanaryFamilies
             "clustermgr_canary_certificate_expiry_timestamp_seconds",
             "host",
             "Unix time at which the TLS certificate of the access service expires.",
-            "Absent without a canary, and without TLS.",
+            "Absent unless a canary connects over TLS.",
             analysis => analysis.Snapshot.Canaries,
             (lines, canary) => lines.Add(SampleValue.Time(canary.CertificateExpiresAt), canary.Access)
         ),
