@@ -8,13 +8,13 @@ public sealed class PageTrigger
 {
     private static readonly List<PageTrigger> Declared = [];
 
-    public static readonly PageTrigger ClusterBlind = new(60, "longer than the restart of a process")
+    public static readonly PageTrigger ClusterBlind = new(60, "a process restart should not page")
     {
         Page = PageKind.QuorumDown,
         IsOutage = true,
         Tolerance = default,
     };
-    public static readonly PageTrigger QuorumLost = new(10, "a newly elected leader can take that long to answer")
+    public static readonly PageTrigger QuorumLost = new(10, "a newly elected leader can take 10 s to answer")
     {
         Page = PageKind.QuorumDown,
         IsOutage = true,
@@ -28,12 +28,15 @@ public sealed class PageTrigger
     };
     public static readonly PageTrigger LeaderFlapping = new(
         120,
-        "counts the total time without a leader, which is up to 108 s in a rolling restart"
+        "periods without a leader are added up, and a rolling restart totals up to 108 s"
     )
     {
         Tolerance = TimeSpan.FromSeconds(150),
     };
-    public static readonly PageTrigger MemberHangs = new(15, "blocked heartbeats can stop writes within 40 s")
+    public static readonly PageTrigger MemberHangs = new(
+        15,
+        "a hung member can block heartbeats and stop writes within 40 s"
+    )
     {
         Page = PageKind.MemberFault,
         IsOutage = true,
@@ -41,22 +44,22 @@ public sealed class PageTrigger
     };
     public static readonly PageTrigger MemberIsolated = new(
         30,
-        "counts only while the partitioned member rejects clients"
+        "the delay runs only while the partitioned member rejects clients"
     );
-    public static readonly PageTrigger ProxiesDown = new(60, "longer than the restart of a process")
+    public static readonly PageTrigger ProxiesDown = new(60, "a process restart should not page")
     {
         Page = PageKind.SomeClientsFail,
         IsOutage = true,
     };
-    public static readonly PageTrigger NoQuorumMargin = new(600, "longer than a reboot")
+    public static readonly PageTrigger NoQuorumMargin = new(600, "a reboot should not page")
     {
         Page = PageKind.MemberFault,
     };
-    public static readonly PageTrigger ApplyStalled = new(300, "longer than a pause of a busy member")
+    public static readonly PageTrigger ApplyStalled = new(300, "a busy member's brief stall should not page")
     {
         Page = PageKind.MemberFault,
     };
-    public static readonly PageTrigger LeaderDisagreement = new(60, "longer than the restart of a process")
+    public static readonly PageTrigger LeaderDisagreement = new(60, "a process restart should not page")
     {
         Page = PageKind.MemberFault,
         Tolerance = default,
@@ -68,41 +71,44 @@ public sealed class PageTrigger
     public static readonly PageTrigger CanaryFails = new(0, "the canary has already failed twice");
     public static readonly PageTrigger RequestsFail = new(
         40,
-        "a burst of this length never pages: see [failing requests](#failing-requests)"
+        "a 40 s burst of errors never pages: see [failing requests](#failing-requests)"
     )
     {
         Tolerance = TimeSpan.FromMinutes(2),
     };
     public static readonly PageTrigger AccessDown = new(
         45,
-        "longer than a restart. With a `dns+` name it is a minute more, because DNS lists a replaced pod for a while"
+        "a restart should not page. A `dns+` address adds a minute, because a replaced pod stays in DNS for a while"
     )
     {
         Tolerance = TimeSpan.FromMinutes(2),
     };
     public static readonly PageTrigger ClientsCannotWrite = new(
         75,
-        "applies if the members' statistics imply that writes fail, whatever the cause"
+        "this delay applies to any write outage that the exporter infers from clustermgr's statistics"
     );
     public static readonly PageTrigger NoAllocatableVolumes = new(
         300,
-        "the proxies keep writing to the volumes that they hold"
+        "the proxies keep writing to the volumes that they already have"
     )
     {
         Page = PageKind.OutOfSpace,
         IsOutage = true,
     };
-    public static readonly PageTrigger ExpiredSurge = new(420, "longer than clustermgr's refresh of disk status");
-    public static readonly PageTrigger BrokenInTwoIdcs = new(600, "longer than a reboot");
-    public static readonly PageTrigger VolumeAtRisk = new(300, "longer than the restart of a blobnode");
+    public static readonly PageTrigger ExpiredSurge = new(420, "gives clustermgr time to refresh the disk status");
+    public static readonly PageTrigger BrokenInTwoIdcs = new(600, "a reboot should not page");
+    public static readonly PageTrigger VolumeAtRisk = new(300, "a blobnode restart should not page");
     public static readonly PageTrigger DiskBroken = new(
         0,
-        "a repair can end within seconds, so you cannot set this above 1m"
+        "a repair can end within seconds, before a delayed page would fire. The maximum is 1m"
     );
     public static readonly PageTrigger DiskHung = new(0, "the disk has already been stalled for 30 s");
-    public static readonly PageTrigger SchedulerLeaderDown = new(120, "counts only while a disk waits for repair");
-    public static readonly PageTrigger RepairOffWithBrokenDisks = new(900, "the disk has already paged as DiskBroken");
-    public static readonly PageTrigger RepairHasNoTarget = new(900, "the disk has already paged as DiskBroken");
+    public static readonly PageTrigger SchedulerLeaderDown = new(
+        120,
+        "the delay runs only while a disk waits for repair"
+    );
+    public static readonly PageTrigger RepairOffWithBrokenDisks = new(900, "DiskBroken has already paged for the disk");
+    public static readonly PageTrigger RepairHasNoTarget = new(900, "DiskBroken has already paged for the disk");
 
     /// <param name="why">The reason for the default delay, as the manual gives it.</param>
     private PageTrigger(int seconds, string why, [CallerMemberName] string name = "")

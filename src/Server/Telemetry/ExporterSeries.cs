@@ -23,8 +23,8 @@ internal static class ExporterSeries
         Many(
             UrlInfo,
             "url",
-            "The exporter's URL for links in alerts: --web.external-url, or else a URL with the name of its host.",
-            "Always 1. Absent if you embed the exporter as a library, and do not set the option ExternalUrl.",
+            "The exporter's URL for links in alerts: --web.external-url, or else a URL built from the hostname.",
+            "Absent if you embed the exporter as a library, and do not set the option ExternalUrl.",
             reading => reading.Url is { } url ? [new(true, url)] : []
         ),
         One(
@@ -42,8 +42,8 @@ internal static class ExporterSeries
         Many(
             "clustermgr_exporter_shard_info",
             "shard total_shards",
-            "The values of --shard and --total-shards, with which several exporters divide the clusters.",
-            "Always 1. Absent without --total-shards.",
+            "The values of --shard and --total-shards, which divide the clusters among several exporters.",
+            "Absent without --total-shards.",
             reading => reading.Config.Share is { } share ? [new(true, $"{share.Shard}", $"{share.Count}")] : []
         ),
         One(
@@ -67,7 +67,7 @@ internal static class ExporterSeries
         One(
             "clustermgr_exporter_certificate_expiry_timestamp_seconds",
             "Unix time at which the TLS certificate of this exporter's web server expires.",
-            "Absent without tls_server_config in its web configuration.",
+            "Absent without tls_server_config in the web configuration.",
             reading => SampleValue.Time(reading.CertificateExpiresAt)
         ),
         Many(
@@ -88,7 +88,7 @@ internal static class ExporterSeries
         ),
         One(
             "clustermgr_exporter_dns_names_failing",
-            "DNS names of members whose last lookup failed.",
+            "Number of members' DNS names that currently fail to resolve.",
             "The exporter keeps polling the addresses of the last successful lookup. Absent if no member is "
                 + "configured by dns+http:// or dns+srv+http://.",
             reading => reading.Config.NamesFailing
@@ -103,7 +103,7 @@ internal static class ExporterSeries
         Many(
             "clustermgr_exporter_alerts",
             "state",
-            "Pending and firing alerts, as this exporter evaluates the rules.",
+            "Pending and firing alerts in the exporter's own rule evaluation.",
             "The watchdog alert is not counted. Absent before the first evaluation, ten seconds after the start.",
             reading =>
                 reading.Alerting.Current is { } alerting
@@ -114,17 +114,18 @@ internal static class ExporterSeries
             "clustermgr_exporter_problem_info",
             "problem reason",
             "Each problem of the exporter itself that keeps it from monitoring, or from saving its state.",
-            "Always 1; absent if there is none. `problem` is `storage` (a file under --storage.path cannot "
-                + "be read, written or locked), `probes` (the exporter cannot open connections to check CubeFS's "
-                + "processes) or `overload` (the exporter is short of CPU).",
+            "`problem` is `storage` (a file under --storage.path cannot be read, written or "
+                + "locked), `probes` (the exporter cannot open connections to check CubeFS's processes) or `overload` "
+                + "(the exporter is short of CPU). Absent while there is no problem.",
             reading =>
                 reading.Problems.Select(problem => new Line(true, problem.Problem, Incident.Shorten(problem.Reason)))
         ),
         Many(
             "clustermgr_exporter_evaluation_failure_info",
             "reason",
-            "Why this exporter cannot evaluate the rules. Meanwhile it shows old alerts, and sends none.",
-            "Always 1. Absent while the evaluation works.",
+            "Why rule evaluation fails in this exporter. Until it recovers, the exporter shows old alerts and sends "
+                + "none.",
+            "Absent while the evaluation works.",
             reading => reading.Alerting.Failure is { Length: > 0 } reason ? [new(true, Incident.Shorten(reason))] : []
         ),
         Many(

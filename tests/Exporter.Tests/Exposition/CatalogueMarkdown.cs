@@ -62,12 +62,12 @@ internal static class CatalogueMarkdown
 
             ## How to read the reference
 
-            The tables below list every series of `/metrics`. They are generated.
+            The tables below list every series of `/metrics`.
 
             **An unknown value is absent, never 0.** When a poll fails, `clustermgr_up` becomes 0, and the member's
             other series keep their last value. After `stale_after` failed polls in a row (default: 3), that value is
-            *stale*, and the series disappears. Switches, disks, services and schedulers have their own poll intervals,
-            and become stale after the same number of those intervals.
+            *stale*, and the series disappears. Task switches, disks, services and schedulers are polled at their own
+            intervals. Their series become stale after `stale_after` such intervals.
 
             | term | meaning |
             |---|---|
@@ -99,9 +99,9 @@ internal static class CatalogueMarkdown
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`
             header. A series whose name ends in `_info` is a gauge that always has the value 1.
 
-            Each faulty disk adds up to ten samples to [those of a healthy cluster](limits.md#capacities). The lists of
+            Each faulty disk adds up to ten samples to a [cluster's usual count](limits.md#capacities). The lists of
             disks and hosts are limited, so a cluster stays below 10,000 samples. In `sample_limit`, allow 10,000 per
-            cluster. A cluster without shardnodes has no series for that `node_type`.
+            cluster. A cluster without shardnodes has no series with `node_type="shardnode"`.
 
             ## Of each cluster
 

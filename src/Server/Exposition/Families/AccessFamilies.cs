@@ -14,9 +14,9 @@ internal static class AccessFamilies
             "clustermgr_client_requests_total",
             "operation result",
             "Writes and reads of clients since the exporter started, by result.",
-            "/metrics of the access services. Requests that end with 4xx are left out. `result` is "
-                + "`succeeded`, `failed` or cut_short. cut_short is a read that ended early without a sign of a "
-                + "fault, such as a canceled download. Absent while no access service is measured.",
+            "/metrics of the access services. Requests that end with 4xx are left out. `result` is `succeeded`, "
+                + "`failed` or cut_short. cut_short is a read that ended early without a sign of a fault, such as a "
+                + "canceled download. Absent unless the exporter reads an access service's metrics.",
             (lines, analysis) =>
             {
                 if (analysis.Clients.Requests.Measured.IsEmpty)
@@ -35,10 +35,10 @@ internal static class AccessFamilies
             "clustermgr_access_state_info",
             "host state",
             "Each access service that is faulty or cannot be fully measured, at most 64.",
-            "`state` is `failing` (its requests fail), `down`, `unmeasured` (not read yet), load_balancer "
-                + "(several processes answer at this address), `unusable` (its request counters are incomplete), "
-                + "`shared` (it also serves other clusters) or other_cluster (it does not serve this cluster). "
-                + "Absent if there is none.",
+            "`state` is `failing` (its requests fail), `down`, `unmeasured` (not read yet), load_balancer (several "
+                + "processes answer at this address), `unusable` (its request counters are incomplete), `shared` (it "
+                + "also serves other clusters) or other_cluster (it does not serve this cluster). Absent for healthy "
+                + "access services.",
             analysis =>
                 analysis
                     .Snapshot.Access.All.Select(access =>

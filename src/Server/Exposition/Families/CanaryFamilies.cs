@@ -10,8 +10,8 @@ internal static class CanaryFamilies
     private const string Labels = "host endpoint";
 
     private const string Absent =
-        "`host` is the access service, and `endpoint` is `put`, `get` or `delete`. Absent without a canary, and "
-        + "before its first request.";
+        "`host` is the access service, and `endpoint` is `put`, `get` or `delete`. Absent until a canary has sent a "
+        + "request.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -34,7 +34,7 @@ internal static class CanaryFamilies
         Each(
             "clustermgr_canary_last_success_timestamp_seconds",
             Labels,
-            "Unix time of the canary's last request that worked.",
+            "Unix time of the canary's last successful request.",
             "Absent until a request has worked.",
             GetSteps,
             (lines, step) => lines.Add(SampleValue.Time(step.LastSuccess), step.Access, step.Name)

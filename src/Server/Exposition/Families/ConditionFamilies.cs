@@ -17,8 +17,8 @@ internal static class ConditionFamilies
             "clustermgr_condition",
             Labels,
             "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
-            "A condition is usually left out while its value is 0. A few, such as quorum_lost, are also reported as "
-                + "0. If exporters disagree, the rules trust the 0, because an exporter that reports 1 may just be "
+            "Most conditions are left out while their value is 0, but quorum_lost and a few others are not. If one "
+                + "exporter reports 0 and another 1, the alert rules use 0, because the second exporter may just be "
                 + "partitioned. Absent until every member was polled.",
             analysis =>
                 analysis.Diagnosis.Conditions.Where(condition =>
@@ -34,7 +34,7 @@ internal static class ConditionFamilies
             new Family(
                 "clustermgr_condition_info",
                 $"cluster {Labels} title text",
-                "Description of a condition that holds.",
+                "Description of each active condition.",
                 "Absent while the exporter sees no symptom. If the condition can no longer be checked, the series "
                     + "stays, and its text says when the condition was last seen."
             ),
@@ -72,7 +72,7 @@ internal static class ConditionFamilies
         Each(
             "clustermgr_condition_impact",
             "condition",
-            "How severe the incident of a condition is, from 1 (no impact) to 6 (data is at risk).",
+            "Impact of the incident that the condition belongs to, from 1 (none) to 6 (data is at risk).",
             "See clustermgr_incident for what 1 to 6 mean. A condition without an incident has the value 2 "
                 + "(degraded). Absent once the condition has cleared.",
             analysis =>
@@ -91,9 +91,8 @@ internal static class ConditionFamilies
             "clustermgr_incident",
             "cause harm title",
             "Each current incident. The value is its impact, from 1 (none) to 6 (the worst).",
-            "The label `harm` names the impact. 6: data is at risk, 5: no client can write or read, 4: some "
-                + "cannot, 3: clients are at risk, 2: degraded, 1: no client impact. Absent while nothing is "
-                + "wrong.",
+            "The label `harm` names the impact. 6: data is at risk, 5: no client can write or read, 4: some clients "
+                + "cannot, 3: clients are at risk, 2: degraded, 1: no client impact. Absent while nothing is wrong.",
             analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
             (lines, incident) =>
                 lines.Add(

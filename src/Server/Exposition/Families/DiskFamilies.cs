@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Exposition.Families;
 
 internal static class DiskFamilies
 {
-    private const string Absent = "Absent without a recent list from clustermgr.";
+    private const string Absent = "Absent without a recent disk list.";
 
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
@@ -29,7 +29,7 @@ internal static class DiskFamilies
             "clustermgr_disk_state_since_timestamp_seconds",
             "disk_id",
             "Unix time at which this exporter first saw the current state of the disk.",
-            $"The state may be older, because clustermgr does not record when it began. {Absent}",
+            $"The state may have begun earlier: clustermgr does not record the time. {Absent}",
             GetDisks,
             (lines, analysis, record) =>
                 lines.Add(SampleValue.Time(analysis.Snapshot.ToWallClock(record.Since)), $"{record.Disk.Id}")
@@ -37,7 +37,7 @@ internal static class DiskFamilies
         Each(
             "clustermgr_disk_replaced",
             "disk_id",
-            "1 if a repaired disk was replaced: a normal disk is registered at its path. 0 if not.",
+            "1 if a normal disk has replaced the repaired disk at the same path, 0 if not.",
             "/disk/list?status=1, every 5 minutes. Only repaired disks have this series. " + Absent,
             GetDisks,
             (lines, analysis, record) =>
@@ -51,7 +51,7 @@ internal static class DiskFamilies
         Each(
             "clustermgr_disk_units",
             "disk_id idc state",
-            "Units that are still on a failed or dropped disk. Do not remove the device before this is 0.",
+            "Volume units still on a failed or dropped disk. Wait for 0 before you remove the device.",
             "/volume/unit/list. Each poll checks at most 32 disks. Even a repaired disk can still hold units. Absent "
                 + $"until the disk was checked. {Absent}",
             GetDisks,
@@ -84,7 +84,7 @@ internal static class DiskFamilies
             "clustermgr_disk_health_info",
             "disk_id host path idc state",
             "Each faulty disk that clustermgr still lists as normal, at most 500 per cluster.",
-            "/stat and /metrics of each blobnode. Absent if there is none.",
+            "/stat and /metrics of each blobnode. Absent if no such disk exists.",
             analysis => analysis.Storage.Health.Unhealthy.Take(Thresholds.MaxDiskRows),
             (lines, unhealthy) =>
             {
@@ -96,19 +96,19 @@ internal static class DiskFamilies
             "clustermgr_shardnode_disk_info",
             "disk_id host path idc state",
             "Each broken disk of a shardnode, at most 200 per cluster.",
-            "/shardnode/disk/list. Needs the master branch of CubeFS. Shardnodes and blobnodes number their "
-                + "disks separately, so never use this disk_id in a command about a blobnode. Absent if there is "
-                + "none.",
+            "/shardnode/disk/list. Needs the master branch of CubeFS. Shardnodes and blobnodes number their disks "
+                + "separately, so never use this disk_id in a command about a blobnode. Absent if no such disk exists.",
             analysis => analysis.Snapshot.BrokenShardnodeDisks,
             (lines, disk) => lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, "broken")
         ),
         Each(
             "clustermgr_repair_target_hosts",
             "disk_id idc",
-            "Hosts that are sure to be available as a target for the repair of this disk.",
-            "A target is a live blobnode in the same IDC that has a free chunk, and holds no unit of the volume. If "
-                + "6 other hosts have free chunks and a volume already uses 3, the value is 3. At 0, the repair can "
-                + "be blocked although chunks are free. Absent whenever clustermgr_hosts_spare is absent.",
+            "Minimum number of hosts that can receive this disk's data in a repair.",
+            "A target is a live blobnode in the same IDC that has a free chunk, and holds no unit of the volume being "
+                + "repaired. If 6 other hosts have free chunks and a volume already uses 3 of them, the value is 3. "
+                + "At 0, the repair can be blocked although chunks are free. Absent whenever clustermgr_hosts_spare "
+                + "is absent.",
             analysis => DiskFacts.GetRepairTargets(analysis.Storage),
             (lines, target) => lines.Add(target.Hosts, $"{target.Disk.Id}", target.Disk.Idc)
         ),
@@ -129,7 +129,7 @@ internal static class DiskFamilies
         ),
         PerCluster(
             "clustermgr_disk_info_truncated",
-            "1 if clustermgr_disk_info is incomplete, because there are more than 500 such disks.",
+            "1 if clustermgr_disk_info is incomplete, because it would list more than 500 disks.",
             $"The value is also 1 if clustermgr's disk list was too long to read to its end. {Absent}",
             analysis => analysis.Snapshot.Disks is { ReadAt: not null } disks ? disks.Truncated : (bool?)null
         ),

@@ -25,9 +25,9 @@ internal static class PageFamilies
             new Family(
                 "clustermgr_page_info",
                 $"cluster {Labels} scope title advice command",
-                "The title, the advice and the suggested command of each firing page.",
+                "Title, advice and suggested command of each paging alert that is firing.",
                 "If the fault makes client requests fail, `scope` says what is affected: `cluster`, `local` (one "
-                    + "process) or `disk`. Otherwise `scope` is empty. Absent while no page is open."
+                    + "process) or `disk`. Otherwise `scope` is empty. Absent while no page is firing."
             ),
             (lines, analysis) =>
             {
@@ -57,12 +57,11 @@ internal static class PageFamilies
         Lines(
             "clustermgr_page",
             Labels,
-            "This exporter's vote on each paging alert: 1 if the alert should fire, 0 if the exporter can "
-                + "rule out its fault.",
+            "1 if this exporter finds that the paging alert should fire, 0 if it can rule out the fault.",
             "Absent while the exporter cannot tell, and while the fault has not yet lasted long enough to page. "
-                + "`subject` names what is faulty, such as a disk or a member. A 0 with an empty `subject` means "
-                + "that all subjects without their own series are healthy. After the first 20 subjects, the rest "
-                + "share the subject `others`.",
+                + "`subject` names what is faulty, such as a disk or a member. A series with an empty `subject` and "
+                + "the value 0 marks all unlisted subjects as healthy. After the first 20 subjects, the rest share "
+                + "the subject `others`.",
             (lines, analysis) =>
             {
                 foreach (var page in analysis.Paging.Open.Where(page => page.HasVote))
@@ -86,7 +85,7 @@ internal static class PageFamilies
         new(
             "clustermgr_ticket",
             "cluster ticket subject host disk_id title advice",
-            "1 for a ticket that is firing in this exporter, 0 for one that is pending.",
+            "1 if a ticket (a non-paging alert) is firing in this exporter, 0 if pending.",
             "`ticket` is the alert's name, such as MemberDown. `title` and `advice` are empty until the ticket "
                 + "fires, and are then refreshed every 5 minutes. Absent while no ticket is pending or firing."
         ),

@@ -26,7 +26,7 @@ internal static class PeerFamilies
         ),
         PerPeer(
             "clustermgr_raft_peer_lag_entries",
-            "Log entries that the peer lacks: the leader's commit index minus the peer's match index.",
+            "Log entries that a follower lags behind: the leader's commit index minus the follower's match index.",
             "raft_status.commit, peers[].match. Absent for a peer that has not answered since the leader was elected.",
             peer => peer.LagEntries
         ),
@@ -64,13 +64,13 @@ internal static class PeerFamilies
         PerFollower(
             "clustermgr_raft_peer_pending_snapshot_index",
             "Log index of the snapshot that is being sent to the peer.",
-            "peers[].pending_snapshot. Absent if there is none.",
+            "peers[].pending_snapshot. Absent outside a snapshot transfer.",
             row => row.PendingSnapshot is 0 ? null : row.PendingSnapshot
         ),
         Each(
             "clustermgr_raft_peer_state",
             "peer host state",
-            "1 for the replication state that the peer is in, 0 for the other states.",
+            "1 for the peer's current replication state, 0 for the other states.",
             $"peers[].state. The state `unknown` is left out while its value is 0. {NoLeaderNorOwnRow}",
             GetFollowers,
             (lines, row) =>
@@ -88,7 +88,7 @@ internal static class PeerFamilies
 
     // On real clusters a healthy leader may report itself as inactive or in StateProbe.
     private const string NoLeaderNorOwnRow =
-        "Absent while no member answers as leader. The leader's own value is unreliable, and omitted.";
+        "Absent while no member answers as leader. Absent for the leader, whose value is unreliable.";
 
     private static FamilyRenderer<ClusterAnalysis> PerPeer(
         string name,

@@ -14,7 +14,7 @@ internal static class QuorumFamilies
         Lines(
             "clustermgr_cluster_info",
             "",
-            "Labels of the cluster from the configuration; the value is always 1.",
+            "Labels of the cluster from the configuration.",
             "Absent unless you set clusters[].labels.",
             (lines, analysis) =>
             {
@@ -45,7 +45,7 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_quorum_margin",
             "Fault tolerance: how many more voters can fail before the quorum is lost.",
-            "A voter is healthy if it answers and is not partitioned. A negative value means that the quorum is "
+            "A voter counts as failed if it is unresponsive or partitioned. A negative value means that the quorum is "
                 + "lost. A partitioned sidecar also reports a negative value, so take the maximum of all sidecars. "
                 + "Absent until a leader has listed the voters, and while no member answers.",
             analysis => analysis.Polled.Raft.QuorumMargin
@@ -53,16 +53,16 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_leaders",
             "Number of different leaders that the members report for the newest term.",
-            "0 means that there is no leader, and 2 or more that raft is broken. Absent if the exporter "
-                + "polls only one member, and while no member answers.",
+            "0 means no leader. 2 or more means that raft is broken. Absent if the exporter polls only one member, "
+                + "and while no member answers.",
             analysis => analysis.Raft.Leaders
         ),
         Lines(
             "clustermgr_leader_unlisted_info",
             "host",
-            "The leader that the members report, if the exporter's configuration does not list it.",
-            "leader_host. Absent if the leader is configured, or if only one member is configured. Also "
-                + "absent until every configured member has answered once.",
+            "Address of a leader that is missing from the exporter's configuration.",
+            "leader_host. Absent if the configuration lists the leader, or lists only one member. Also absent until "
+                + "every configured member has answered once.",
             (lines, analysis) =>
             {
                 if (analysis.Raft.FindUnlistedLeader() is { } leader)
@@ -124,7 +124,7 @@ internal static class QuorumFamilies
         Each(
             "clustermgr_member_safe_to_restart",
             "member",
-            "1 if a majority of healthy, caught-up voters remains without the member.",
+            "1 if enough healthy, caught-up voters remain for a quorum while this member restarts.",
             "The value is 0 while no leader answers. Absent until a leader has listed the voters. Also absent if the "
                 + "result depends on the health of a voter that the exporter has never reached.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Raft.SafeToRestart),
@@ -133,8 +133,8 @@ internal static class QuorumFamilies
         Each(
             "clustermgr_other_member_safe_to_restart",
             "member",
-            "1 if a member whose own sidecar is down is safe to restart.",
-            "Absent while the member's own sidecar answers, and in a central exporter.",
+            "Same as clustermgr_member_safe_to_restart, for a member whose sidecar is down.",
+            "Absent while the member's own sidecar answers, and if the exporter is not a sidecar.",
             analysis =>
                 analysis
                     .Whole.Snapshot.Members.Zip(analysis.Whole.Raft.SafeToRestart)

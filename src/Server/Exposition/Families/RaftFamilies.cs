@@ -14,7 +14,7 @@ internal static class RaftFamilies
         EachStat(
             "clustermgr_raft_state",
             "member state",
-            "1 for the raft state that the member is in, 0 for the other states.",
+            "1 for the member's current raft state, 0 for the other states.",
             "raft_status.raft_state. The states `candidate`, pre_candidate and `unknown` are left out while "
                 + "their value is 0.",
             (lines, member, stat) =>

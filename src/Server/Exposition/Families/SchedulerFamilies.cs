@@ -59,8 +59,8 @@ internal static class SchedulerFamilies
         Each(
             "clustermgr_disk_migration_advanced_timestamp_seconds",
             "disk_id task",
-            "Unix time at which the disk's repair or drop last made progress, or else when the exporter "
-                + "first saw it.",
+            "Unix time of the last progress of the disk's repair or drop. Initially, when the exporter first saw the "
+                + "task.",
             DiskSource,
             analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, analysis, disk) =>
@@ -69,7 +69,7 @@ internal static class SchedulerFamilies
         Each(
             "clustermgr_disk_migration_jobs_per_second",
             "disk_id task",
-            "Units that leave this disk per second, not counting its time in the queue.",
+            "Units moved off this disk per second, excluding the time that the disk was queued.",
             $"{DiskSource} Also absent until units have moved for a minute.",
             analysis => ProgressFacts.GetDisksInProgress(analysis.Storage),
             (lines, disk) => lines.Add(disk.GetRate(), $"{disk.Disk}", disk.Task)

@@ -14,8 +14,8 @@ internal static class ServiceFamilies
             "clustermgr_service_instances",
             "service idc status",
             "Registered instances of a service, online and offline.",
-            "An instance is online if /service/get lists it, and offline if only /service/list does. Absent without "
-                + "a recent list from clustermgr.",
+            "An instance is online if /service/get lists it, and offline if only /service/list does. Absent without a "
+                + "recent service list.",
             analysis => analysis.Snapshot.Services.Counts,
             (lines, count) =>
             {
@@ -27,7 +27,7 @@ internal static class ServiceFamilies
             "clustermgr_service_offline_info",
             "service idc host",
             "Each instance that is registered but offline, at most 64 per service.",
-            "/service/list, /service/get. Absent without a recent list from clustermgr.",
+            "/service/list, /service/get. Absent without a recent service list.",
             analysis => analysis.Snapshot.Services.Services.Values.SelectMany(service => service.Offline),
             (lines, instance) => lines.Add(true, instance.Service, instance.Idc, instance.Host)
         ),

@@ -15,10 +15,10 @@ internal static class SpaceFamilies
         Each(
             "clustermgr_space_capacity_bytes",
             "node_type",
-            $"How much user data the disks can hold, after subtracting the space for parity. {CanBeOld}",
+            $"How much user data the disks can hold, excluding parity. {CanBeOld}",
             "total_space. With EC6P6, half of the units are parity, so the capacity is half of the raw space. If "
-                + "several code modes are enabled, the exporter calculates with the mode that has the most units. "
-                + $"Absent for blobnodes while the code modes are unknown. {Absent}",
+                + "several code modes are enabled, the exporter uses the mode with the most units. Absent for "
+                + $"blobnodes while the code modes are unknown. {Absent}",
             GetNodeTypes,
             (lines, analysis, node) =>
                 lines.Add(
@@ -42,7 +42,7 @@ internal static class SpaceFamilies
         ),
         Space(
             "clustermgr_space_reserved_bytes",
-            "Space that clustermgr is configured to keep free. It is not part of the writable space.",
+            "Space that clustermgr is configured to keep free, and excludes from the writable space.",
             "reserved_space. Needs the master branch of CubeFS.",
             space => space.Reserved
         ),
@@ -62,11 +62,11 @@ internal static class SpaceFamilies
         Each(
             "clustermgr_disks",
             "node_type idc state",
-            "Disks by state. Expired, read-only and new disks, and those of shardnodes, can be five minutes old.",
+            "Disks by state. The counts of expired, read-only, new and shardnode disks can be five minutes old.",
             "/disk/list, or else disk_stat_infos[].available, readonly, expired, broken, repairing, repaired, "
                 + "dropping, dropped. The states overlap: an expired disk also counts as available. To count the "
                 + "disks that send no heartbeat, use the state `silent`. The state `expired` can be too low, because "
-                + $"a member forgets at a restart which disks had expired. {Absent}",
+                + $"a restarted member forgets which disks had expired. {Absent}",
             GetIdcs,
             (lines, analysis, row) =>
             {
@@ -84,12 +84,12 @@ internal static class SpaceFamilies
         ),
         Counted(
             "clustermgr_disks_out_of_service",
-            "Disks that are broken, being repaired, or measured as failed or hung.",
+            "Disks that are broken or being repaired, or that the exporter finds failed or hung.",
             storage => storage.CountOutOfService
         ),
         Counted(
             "clustermgr_disks_usable",
-            "Disks that accept writes: available, and neither silent, failed nor hung.",
+            "Disks that accept writes: available, sending heartbeats, and neither failed nor hung.",
             storage => storage.CountUsable
         ),
         Idc(
@@ -101,8 +101,8 @@ internal static class SpaceFamilies
         Idc(
             "clustermgr_chunks_free",
             "Free chunks.",
-            "disk_stat_infos[].total_free_chunk. This can include the chunks of broken and expired disks, "
-                + $"which clustermgr_chunks_usable leaves out. {Absent}",
+            "disk_stat_infos[].total_free_chunk. The value can include the chunks of broken and expired disks, which "
+                + $"clustermgr_chunks_usable leaves out. {Absent}",
             idc => idc.ChunksFree
         ),
         Idc(
@@ -168,7 +168,7 @@ internal static class SpaceFamilies
             name,
             "node_type idc",
             help,
-            $"From clustermgr_disks and the probes. Every sidecar has this series. {Absent}",
+            $"From clustermgr_disks and the exporter's checks of blobnodes. Every sidecar has this series. {Absent}",
             analysis => DiskFacts.Idcs(analysis.Whole.Storage.LeaderStat),
             (lines, analysis, row) => lines.Add(count(analysis.Whole.Storage)(row.Type, row.Idc), row.Type, row.Idc.Idc)
         );

@@ -15,7 +15,7 @@ internal static class TaskFamilies
         Each(
             "clustermgr_task_switch",
             "task state",
-            "1 for the state that the task's switch is in, 0 for the other states.",
+            "1 for the current state of a background task's on/off switch, 0 for the other states.",
             "/config/get. A switch is `enabled` if it is set to `true`, and `disabled` if it is set to `false` or "
                 + "`Disable`. CubeFS ignores any other value, so the state is then `ineffective`. The switch "
                 + "vol_inspect from CubeFS's manual is always `ineffective`: the correct name is volume_inspect. The "
@@ -42,7 +42,7 @@ internal static class TaskFamilies
         ),
         PerCluster(
             "clustermgr_linearizable_read_up",
-            "1 if the exporter's last read that needs a quorum succeeded, 0 if not.",
+            "1 if the exporter's last linearizable read, which needs a quorum, succeeded, 0 if not.",
             "/config/get. This is the only reliable test of the quorum. Absent until a read has shown "
                 + "whether there is a quorum.",
             analysis => analysis.Snapshot.LinearizableReadUp

@@ -33,8 +33,8 @@ internal static class VolumeFamilies
         PerCluster(
             "clustermgr_volumes_allocatable",
             "Volumes that clustermgr can hand out for new writes.",
-            "volume_stat.can_alloc_volume. The value can be too high: clustermgr notices that a volume has "
-                + $"become unusable only while it allocates volumes. {Absent}",
+            "volume_stat.can_alloc_volume. The value can be too high: clustermgr detects unusable volumes only during "
+                + $"allocation. {Absent}",
             analysis => GetVolumes(analysis)?.Allocatable
         ),
         Each(
@@ -42,7 +42,7 @@ internal static class VolumeFamilies
             "volume",
             "Each volume that is being unlocked, at most 20.",
             "/v2/volume/list?status=4. CubeFS locks a volume against writes while it moves a unit, and unlocks the "
-                + "volume afterwards. Absent if there is none.",
+                + "volume afterwards. Absent if no volume is being unlocked.",
             analysis => analysis.Snapshot.UnlockingVolumes,
             (lines, volume) => lines.Add(true, $"{volume}")
         ),

@@ -22,11 +22,11 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_volumes_degraded",
             "code_mode missing",
-            "Volumes with units on unavailable disks, by code mode and number of such units.",
+            "Volumes with units on unavailable disks, by code mode and number of missing units.",
             "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. The label `missing` "
                 + "is the number of unavailable units. code_mode is a number for a custom mode, and `unknown` until "
-                + "the mode was read. If the units cannot be listed, the values come from the last volume scan, or "
-                + "are absent without a scan.",
+                + "the exporter has read the mode. If the exporter cannot list the units, it uses the last volume "
+                + "scan. Absent if neither source is available.",
             analysis =>
                 GetDegraded(analysis.Whole)
                     .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
@@ -37,10 +37,10 @@ internal static class VolumeScanFamilies
         Each(
             "clustermgr_worst_volume_units_left",
             "kind",
-            "Units that the worst volume can still lose without losing data. -1 if it has already lost too many.",
-            "`kind` is `exact` if the exporter has counted the lost units. If too many disks are unavailable "
-                + "for counting, the value is a worst-case estimate, and `kind` is `bound`. Absent while no volume "
-                + "has lost a unit, and while the risk is unknown.",
+            "How many more units the most damaged volume can lose without data loss. -1 if it has lost too many.",
+            "`kind` is `exact` if the exporter has counted the lost units. If too many disks are unavailable, the "
+                + "exporter estimates the worst case instead, and `kind` is `bound`. Absent while no volume has lost "
+                + "a unit, and while the state of the volumes is unknown.",
             analysis =>
                 analysis.Whole.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
                     ? [worst]
@@ -49,9 +49,9 @@ internal static class VolumeScanFamilies
         ),
         PerCluster(
             "clustermgr_intact_volume_units_left",
-            "Units that every volume can lose without losing data, while no volume has lost one.",
-            "Computed for the code mode with the least redundancy. Absent while a volume has lost a unit, and while "
-                + "the risk is unknown.",
+            "How many units an intact volume can lose without data loss.",
+            "Computed for the code mode with the least redundancy. Absent while any volume has lost a unit, and while "
+                + "the state of the volumes is unknown.",
             analysis =>
                 analysis.Whole.Volumes.Risk is { UnknownReason: null, Worst: null }
                 && analysis.Snapshot.CodeModes.AreAllKnown
@@ -83,7 +83,7 @@ internal static class VolumeScanFamilies
         ),
         PerCluster(
             "clustermgr_volume_scan_timestamp_seconds",
-            "Unix time of the end of the last complete scan of the volumes.",
+            "Unix time at which the last complete volume scan ended.",
             Absent,
             analysis =>
                 analysis.Snapshot.VolumeScan is { } scan
@@ -98,22 +98,21 @@ internal static class VolumeScanFamilies
         ),
         PerCluster(
             "clustermgr_hosts_short_of_chunks",
-            "Blobnodes that are nearly full: they have less than a tenth of the free chunks of the median "
-                + "blobnode.",
+            "Nearly full blobnodes: those with under 10% of the median number of free chunks.",
             $"{DiskSource} The value is 0 if the median blobnode has fewer than ten free chunks.",
             analysis =>
                 analysis.Snapshot.HostChunks is { Median: not null } chunks ? chunks.Sparse.Length : (double?)null
         ),
         PerCluster(
             "clustermgr_host_chunks_free_median",
-            "Free chunks of the median blobnode, counting only its writable disks.",
+            "Median number of free chunks per blobnode, counting only writable disks.",
             DiskSource,
             analysis => analysis.Snapshot.HostChunks?.Median
         ),
         Each(
             "clustermgr_host_chunks_free",
             "idc host",
-            "Free chunks of each blobnode that clustermgr_hosts_short_of_chunks counts.",
+            "Free chunks of each nearly full blobnode (see clustermgr_hosts_short_of_chunks).",
             $"{DiskSource} Only the 64 blobnodes with the fewest free chunks have a series.",
             analysis => analysis.Snapshot.HostChunks?.Sparse.Take(Thresholds.MaxSparseHosts) ?? [],
             (lines, host) => lines.Add(host.Free, host.Idc, host.Host)
@@ -163,8 +162,8 @@ internal static class VolumeScanFamilies
             "clustermgr_largest_host_chunks",
             "idc",
             "Capacity in chunks of the IDC's largest blobnode: its used chunks plus its usable free ones.",
-            $"{DiskSource} If clustermgr_chunks_usable is below this value, the data of this host would not "
-                + "fit on the others. Absent if the IDC has only one host.",
+            $"{DiskSource} If clustermgr_chunks_usable is below this value, the largest blobnode's data would not fit "
+                + "on the other blobnodes. Absent if the IDC has only one host.",
             analysis => analysis.Storage.Reserves,
             (lines, reserve) => lines.Add(reserve.LargestHost, reserve.Idc)
         ),
