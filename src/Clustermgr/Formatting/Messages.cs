@@ -392,6 +392,7 @@ public static class Messages
 
     public static Message WaitForSafeRestart => Of($"clearing readonly can take a restart, which is not safe yet");
     public static Message WaitForVolumeRelease => Of($"units move once the proxies release their volumes");
+    public static Message WaitForQuorum => Of($"the quorum must be back first");
     public static Message WaitForElection => Of($"an election takes up to 40 s");
     public static Message WaitForRefresh => Of($"clustermgr refreshes disk status within 5 minutes");
     public static Message WaitForClients => Of($"the fault is no longer seen, and clients need up to a minute");

@@ -17,4 +17,23 @@ public sealed class RecoveryTests : SimulatedPolling
         Assert.Equal(cause, Analysis.Incidents.First(incident => incident.FailsClients).Cause);
         Assert.Equal([page], Analysis.Paging.Open.Select(open => $"{open.Key.Kind}").Distinct());
     }
+
+    [Fact]
+    public void BlobnodesAreStartedOnlyOnceTheQuorumIsBack()
+    {
+        Start(new() { FirstLeader = 1 });
+        Play("service BLOBNODE off z1", 240);
+
+        Play("kill 2 3", 90);
+
+        var (quorum, idc) = (Analysis.Incidents[0], Analysis.Incidents[1]);
+        Assert.Equal([RemediationAction.StartMember], quorum.Remediation.Select(step => step.Action));
+        Assert.Contains("Also, all blobnodes in z1", quorum.Describe([]), StringComparison.Ordinal);
+        Assert.Equal("Wait: the quorum must be back first.", $"{idc.Remediation[0]}");
+
+        Play("start 2 3", 90);
+
+        Assert.DoesNotContain(Analysis.Incidents[0].Remediation, step => step.Action == RemediationAction.Wait);
+        Assert.Contains(Analysis.Incidents[0].Remediation, step => step.Action == RemediationAction.StartBlobnodes);
+    }
 }

@@ -63,7 +63,8 @@ public sealed record Incident(
     /// <summary>Whether the title and impact were carried over from an earlier round of polls.</summary>
     internal bool IsCarriedOver { get; init; }
 
-    /// <summary>A second, simultaneous fault, whose steps are included in the remediation; null if none.</summary>
+    /// <summary>A second, simultaneous fault; null if none. The remediation has its steps, unless they must wait.
+    /// </summary>
     internal Message? Also { get; init; }
 
     /// <summary>How close volumes are to data loss, after any caveat; null unless hosts or disks have

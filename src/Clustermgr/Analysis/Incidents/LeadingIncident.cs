@@ -70,6 +70,11 @@ internal static class LeadingIncident
             return found;
         }
 
+        if (QuorumAdvice.Waits(second))
+        {
+            return found.SetItem(0, first with { Also = second.Fault });
+        }
+
         var steps = second.Remediation.Where(step =>
             !step.CanWait && !first.Remediation.Any(known => $"{known}" == $"{step}")
         );
