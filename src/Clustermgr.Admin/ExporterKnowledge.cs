@@ -12,4 +12,7 @@ public sealed record ExporterKnowledge(
 {
     /// <summary>The disk measurements by disk ID; null if the exporter does not measure disks.</summary>
     public IReadOnlyDictionary<string, DiskMeasurement>? Disks { get; init; }
+
+    /// <summary>The numbers of disks without a heartbeat. Unlike /stat, they leave out hosts that are back.</summary>
+    public ImmutableDictionary<(string Type, string Idc), long> ExpiredDisks { get; init; } = [];
 }

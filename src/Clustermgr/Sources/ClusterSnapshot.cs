@@ -186,6 +186,9 @@ public sealed record ClusterSnapshot
     /// IDC that is down at startup looks like a firewall.</summary>
     public ImmutableArray<ServicePlace> ReachedEarlier { get; init; } = [];
 
+    /// <summary>In a one-off check, the numbers of expired disks that a running exporter reports.</summary>
+    public ImmutableDictionary<(string Type, string Idc), long> ExpiredByExporter { get; init; } = [];
+
     /// <summary>True if the last poll of every member failed. The exporter itself may be partitioned.</summary>
     public bool AreAllMembersDown => Members.All(member => member is { Outcome: not null, Up: false });
 

@@ -120,8 +120,13 @@ internal sealed record ApiCluster(
     int Tickets,
     ApiName[] MemberList,
     ApiService[]? Services = null,
-    ApiIncident[]? Incidents = null
+    ApiIncident[]? Incidents = null,
+    ApiNodeType[]? NodeTypes = null
 );
+
+internal sealed record ApiNodeType(string NodeType, ApiIdc[] Idcs);
+
+internal sealed record ApiIdc(string Idc, long? Expired = null);
 
 internal sealed record ApiService(string[]? OfflineHosts = null, int[]? OfflineSeconds = null);
 

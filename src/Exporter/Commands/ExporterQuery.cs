@@ -47,8 +47,14 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
             .SelectMany(service => (service.OfflineHosts ?? []).Zip(service.OfflineSeconds ?? []))
             .DistinctBy(host => host.First)
             .ToDictionary(host => host.First, host => TimeSpan.FromSeconds(host.Second));
+        var expired =
+            from type in facts.NodeTypes ?? []
+            from idc in type.Idcs
+            where idc.Expired is not null
+            select KeyValuePair.Create((type.NodeType, idc.Idc), idc.Expired!.Value);
         return new([.. members.OfType<MemberConfig>()], offline)
         {
+            ExpiredDisks = expired.DistinctBy(count => count.Key).ToImmutableDictionary(),
             Disks = page
                 .Disks?.DistinctBy(disk => disk.Id)
                 .ToDictionary(

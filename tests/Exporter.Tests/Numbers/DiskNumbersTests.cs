@@ -62,6 +62,27 @@ public sealed class DiskNumbersTests : SimulatedPolling
     }
 
     [Fact]
+    public void OutagesTooShortToExpireADiskHideNoSilentDisk()
+    {
+        var timings = new Timings { ServiceExpiry = TimeSpan.FromSeconds(70) };
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1), Timings = timings });
+        // The statistics go on counting these disks, as they would disks that a live blobnode omits from its heartbeat.
+        Play("host 2 off", 120);
+        RefreshStatistics();
+        Play("host 2 on", 600);
+        Assert.Equal(3, Analysis.Storage.CountExpired("blobnode", FirstIdc));
+
+        for (var outage = 0; outage < 20; outage++)
+        {
+            Play("host 1 off", 15);
+            Play("host 1 on", 52);
+        }
+
+        Assert.Contains(Analysis.Memory.Outages.Values, series => series.Count > 2);
+        Assert.Equal(3, Analysis.Storage.CountExpired("blobnode", FirstIdc));
+    }
+
+    [Fact]
     public void TheDisksOfABlobnodeThatNeverFinishesStartingStaySilent()
     {
         Start(Release with { Timings = new() { ServiceExpiry = TimeSpan.FromDays(1) } });

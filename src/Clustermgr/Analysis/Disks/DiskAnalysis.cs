@@ -17,7 +17,7 @@ public sealed class DiskAnalysis
     private static readonly TimeSpan HangRetention = TimeSpan.FromMinutes(2);
 
     /// <summary>A heartbeat expires after an outage of 30 to 60 s, of which the probes miss a part.</summary>
-    private static readonly TimeSpan MayExpireAfter = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan MayExpireAfter = TimeSpan.FromSeconds(20);
 
     // These visit every disk or host, and most analyses are replaced before anything reads them.
     private readonly Lazy<DiskHealths> _health;
@@ -174,15 +174,17 @@ public sealed class DiskAnalysis
     private IEnumerable<string> FindRestartedBlobnodes() =>
         from series in Memory.Outages.Values
         where series.Process.Service == ServiceRecord.Blobnode
-        where series.GetDowntime(Snapshot.At) >= MayExpireAfter
+        where (series.UpAt ?? Snapshot.At) - series.DownAt >= MayExpireAfter
         where Services.Hosts.Find(series.Process.Address)?.Probes.Verdict == ProbeOutcome.Answers
         where Snapshot.At - (series.UpAt ?? series.DownAt) < Thresholds.StatisticsRefreshDelay
         select series.Process.Address;
 
     /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
-    /// refreshed their statistics. Such a fault makes healthy disks expire.</summary>
+    /// refreshed their statistics. Such a fault makes healthy disks expire. A one-off check knows of no earlier
+    /// fault, so it takes the count of a running exporter.</summary>
     private long GetExpiredLimit(string type, IdcReading idc) =>
-        Raft.MemberFault is not { } fault || !fault.MayShowInStatistics(Snapshot.At) ? long.MaxValue
+        Snapshot.ExpiredByExporter.TryGetValue((type, idc.Idc), out var counted) ? counted
+        : Raft.MemberFault is not { } fault || !fault.MayShowInStatistics(Snapshot.At) ? long.MaxValue
         : fault.ExpiredBefore is not null ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
         : 0;
 

@@ -130,12 +130,14 @@ internal sealed class StatusPoll(
             // about a second.
             await RunGuardedAsync(PollAgainAsync, deadline.Token, ct);
         }
+        var exporter = SimulatedRemoval.IsEmpty ? null : await view.QueryExporterAsync(view.Cluster, ct);
+        if (exporter is not null)
+        {
+            collector.State.Apply(before => before with { ExpiredByExporter = exporter.ExpiredDisks });
+        }
         if (collector.DiskIo is { } io)
         {
-            if (!SimulatedRemoval.IsEmpty)
-            {
-                collector.State.AdoptDamage(await view.QueryExporterAsync(view.Cluster, ct));
-            }
+            collector.State.AdoptDamage(exporter);
             await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => NeedsProof, Progress, stop), ct, ct);
             await RunGuardedAsync(collector.LostUnits.CollectAsync, ct, ct);
         }
