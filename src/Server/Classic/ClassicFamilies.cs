@@ -16,7 +16,7 @@ internal static class ClassicFamilies
                 "clustermgr_condition_command_info",
                 "cluster condition idc text",
                 "The command that the classic alert rules suggest for a condition. Add --cluster to run it.",
-                "Absent if no command would help."
+                "See the [classic rules](alerting-classic.md). Absent if no command would help."
             ),
             (lines, scraped) =>
             {
@@ -43,8 +43,8 @@ internal static class ClassicFamilies
             "clustermgr_named_leader_info",
             "member leader_node raft_term raft_role",
             "The node id of the leader that a sidecar's member reports.",
-            "raft_role is the role of the member itself. The classic rules compare this series across "
-                + "sidecars, to find members that disagree. Absent unless the exporter is a sidecar.",
+            "raft_role is the role of the member itself. The [classic rules](alerting-classic.md) compare this "
+                + "series across sidecars, to find members that disagree. Absent unless the exporter is a sidecar.",
             analysis =>
                 analysis.Snapshot.Members.Where(member =>
                     analysis.Snapshot.Settings.Sidecar && member is { Up: true, Reading.Raft.Leader: not 0 }
