@@ -34,21 +34,11 @@ public sealed class DocumentPageTests
             .Select(link => link.Groups[1].Value)
             .ToList();
         Assert.NotEmpty(targets);
-        Assert.All(
-            targets,
-            target =>
-                Assert.True(
-                    ids.Contains(target[1..])
-                        || target.Split('.')[0]
-                            is "alerting"
-                                or "alerting-reference"
-                                or "alerting-classic"
-                                or "metrics"
-                                or "operations"
-                                or "runbooks",
-                    target
-                )
-        );
+        foreach (var link in targets.Distinct().Select(target => target.Split('#')))
+        {
+            var linked = link[0] == "" ? page : await site.TextAsync($"/{link[0]}");
+            Assert.Contains(link is [_, var anchor] ? $" id=\"{anchor}\"" : "<h1", linked, StringComparison.Ordinal);
+        }
         // The table of contents links to every alert.
         Assert.All(alerts, alert => Assert.Contains($"#{alert.ToLowerInvariant()}", targets));
     }
