@@ -13,6 +13,6 @@ public sealed record ExporterKnowledge(
     /// <summary>The disk measurements by disk ID; null if the exporter does not measure disks.</summary>
     public IReadOnlyDictionary<string, DiskMeasurement>? Disks { get; init; }
 
-    /// <summary>The numbers of disks without a heartbeat. Unlike /stat, they leave out hosts that are back.</summary>
+    /// <summary>The numbers of expired blobnode disks. Unlike /stat, they leave out hosts that are back.</summary>
     public ImmutableDictionary<(string Type, string Idc), long> ExpiredDisks { get; init; } = [];
 }

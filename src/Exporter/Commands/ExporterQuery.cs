@@ -1,6 +1,7 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Services;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;
@@ -50,7 +51,7 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
         var expired =
             from type in facts.NodeTypes ?? []
             from idc in type.Idcs
-            where idc.Expired is not null
+            where type.NodeType == ServiceRecord.Blobnode && idc.Expired is not null
             select KeyValuePair.Create((type.NodeType, idc.Idc), idc.Expired!.Value);
         return new([.. members.OfType<MemberConfig>()], offline)
         {

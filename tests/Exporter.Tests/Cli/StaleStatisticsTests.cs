@@ -8,6 +8,8 @@ public sealed class StaleStatisticsTests
     [Theory]
     [InlineData("host 1 on", "", ExitCodes.Done)]
     [InlineData("host 1 on", "--exporter=none", ExitCodes.Findings)]
+    [InlineData("host 1 on; firewall reject", "", ExitCodes.Findings)]
+    [InlineData("host 1 on; mount 1 off", "", ExitCodes.Findings)]
     [InlineData("", "", ExitCodes.Findings)]
     public void OnlyARunningExporterCanTellThatExpiredDisksAreBack(string recovery, string flag, int expected)
     {

@@ -19,6 +19,21 @@ public sealed class RecoveryTests : SimulatedPolling
     }
 
     [Fact]
+    public void ThePowerOfAnIdcIsRestoredWithoutWaitingForTheQuorum()
+    {
+        Start(new() { FirstLeader = 1 });
+        Play("process all blocked z1; host z1 off", 240);
+
+        Play("kill 2 3", 90);
+
+        var idc = Analysis.Incidents.Single(incident => incident.Cause == "idc_down");
+        Assert.Equal(
+            [RemediationAction.RestoreIdc, RemediationAction.Wait, RemediationAction.StartBlobnodes],
+            idc.Remediation.Take(3).Select(step => step.Action)
+        );
+    }
+
+    [Fact]
     public void BlobnodesAreStartedOnlyOnceTheQuorumIsBack()
     {
         Start(new() { FirstLeader = 1 });

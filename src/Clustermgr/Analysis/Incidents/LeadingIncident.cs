@@ -70,14 +70,9 @@ internal static class LeadingIncident
             return found;
         }
 
-        if (QuorumAdvice.Waits(second))
-        {
-            return found.SetItem(0, first with { Also = second.Fault });
-        }
-
-        var steps = second.Remediation.Where(step =>
-            !step.CanWait && !first.Remediation.Any(known => $"{known}" == $"{step}")
-        );
+        var steps = second
+            .Remediation.TakeWhile(step => !QuorumAdvice.IsWait(step))
+            .Where(step => !step.CanWait && !first.Remediation.Any(known => $"{known}" == $"{step}"));
         return found.SetItem(
             0,
             first with
@@ -89,7 +84,10 @@ internal static class LeadingIncident
                     .. steps,
                     .. first.Remediation.Where(step => step.CanWait),
                 ],
-                Never = IsAboutMembers(first) ? Messages.NeverTouchOthers : first.Never,
+                Never =
+                    IsAboutMembers(first) && !second.Remediation.Any(QuorumAdvice.IsWait)
+                        ? Messages.NeverTouchOthers
+                        : first.Never,
             }
         );
     }

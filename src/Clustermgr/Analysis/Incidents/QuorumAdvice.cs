@@ -7,7 +7,7 @@ internal static class QuorumAdvice
 {
     private static readonly RemediationStep WaitForQuorum = RemediationStep.Wait(Messages.WaitForQuorum);
 
-    /// <summary>While the quorum is lost, each incident that starts such a process says to wait first.</summary>
+    /// <summary>While the quorum is lost, inserts a wait before the first step that starts such a process.</summary>
     public static IEnumerable<Incident> Apply(List<Incident> found)
     {
         var isLost = found.Exists(incident => incident.Cause == "quorum_lost");
@@ -15,13 +15,16 @@ internal static class QuorumAdvice
             isLost && incident.Remediation.Any(NeedsQuorum)
                 ? incident with
                 {
-                    Remediation = [WaitForQuorum, .. incident.Remediation],
+                    Remediation = incident.Remediation.Insert(
+                        incident.Remediation.TakeWhile(step => !NeedsQuorum(step)).Count(),
+                        WaitForQuorum
+                    ),
                 }
                 : incident
         );
     }
 
-    public static bool Waits(Incident incident) => incident.Remediation.Contains(WaitForQuorum);
+    public static bool IsWait(RemediationStep step) => step == WaitForQuorum;
 
     private static bool NeedsQuorum(RemediationStep step) =>
         step.Action

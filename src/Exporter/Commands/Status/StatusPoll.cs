@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Clustermgr.Admin;
 using Clustermgr.Admin.Disks;
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
@@ -9,6 +10,8 @@ using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Polling;
@@ -131,7 +134,7 @@ internal sealed class StatusPoll(
             await RunGuardedAsync(PollAgainAsync, deadline.Token, ct);
         }
         var exporter = SimulatedRemoval.IsEmpty ? null : await view.QueryExporterAsync(view.Cluster, ct);
-        if (exporter is not null)
+        if (exporter is not null && DoAllBlobnodesAnswer(collector.State.Analysis))
         {
             collector.State.Apply(before => before with { ExpiredByExporter = exporter.ExpiredDisks });
         }
@@ -187,6 +190,12 @@ internal sealed class StatusPoll(
             return await view.PollAsync(stop);
         }
     }
+
+    /// <summary>Only a probe shows whether a blobnode has come back with all its disks.</summary>
+    private static bool DoAllBlobnodesAnswer(ClusterAnalysis analysis) =>
+        analysis
+            .Services.Hosts.Get(ServiceRecord.Blobnode)
+            .All(host => host.Liveness == Liveness.Retired || host.Probes.Verdict == ProbeOutcome.Answers);
 
     private static string? DescribeUnknownAllocatable(ClusterSnapshot snapshot) =>
         snapshot.VolumeStock?.IsUndecided(snapshot.CodeModes) is true
