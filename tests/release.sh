@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the checks that tests/run-all.sh leaves out: packages, the Helm chart, all end-to-end tests with the native program,
-# dashboards, faulty rules, promtool on incidents of every alert, and benchmarks. About an hour on two cores.
+# dashboards, faulty rules, promtool on incidents of every alert, and benchmarks. Allow 2.5 hours on two cores.
 # Run it before a release, and when a change touches packaging, dashboards, rules or performance.
 # The last line is "N passed, N failed, N skipped"; the exit code is 0 only if nothing failed and something ran.
 set -uo pipefail
