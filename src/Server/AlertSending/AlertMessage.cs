@@ -14,6 +14,8 @@ internal sealed record AlertMessage(
     string GeneratorUrl = ""
 )
 {
+    private static readonly TimeSpan MaxClockDifference = TimeSpan.FromMinutes(1);
+
     public string Key { get; } = string.Join('\u001f', Labels.Select(label => $"{label.Key}={label.Value}"));
 
     public string Cluster => Labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";
@@ -28,16 +30,24 @@ internal sealed record AlertMessage(
     /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
     public bool IsUnconfirmed { get; init; }
 
+    /// <summary>Whether the request omits both times. The alert then lives for Alertmanager's resolve_timeout.</summary>
+    private bool IsTimeless { get; init; }
+
     /// <summary>Alertmanager's clock alone decides whether an alert has ended. The time in its responses can be that
-    /// of a
-    /// proxy, so either clock may be wrong: a firing alert ends by the later one, and a resolved alert by the earlier.
-    /// Alertmanager rejects an alert that ends before it starts.</summary>
+    /// of a proxy, so either clock may be wrong. A resolved alert ends by the earlier clock. A firing alert ends by the
+    /// later one, unless they differ widely: no sender can shorten an alert that ends hours too late, and it would hide
+    /// the next outage. Alertmanager rejects an alert that ends before it starts.</summary>
     public AlertMessage ToClock(DateTimeOffset nowThere, DateTimeOffset nowHere)
     {
         var starts = StartsAt + (nowThere - nowHere);
         DateTimeOffset[] byBothClocks = [EndsAt, EndsAt + (nowThere - nowHere)];
         var ends = Resolved ? byBothClocks.Concat([nowHere, nowThere]).Min() : byBothClocks.Max();
-        return this with { StartsAt = starts < ends ? starts : ends, EndsAt = ends };
+        return this with
+        {
+            StartsAt = starts < ends ? starts : ends,
+            EndsAt = ends,
+            IsTimeless = !Resolved && (nowThere - nowHere).Duration() > MaxClockDifference,
+        };
     }
 
     /// <summary>Creates the request body for POST /api/v2/alerts.</summary>
@@ -49,13 +59,12 @@ internal sealed record AlertMessage(
 
     private JsonObject ToJson()
     {
-        var json = new JsonObject
+        var json = new JsonObject { ["labels"] = ToJson(Labels), ["annotations"] = ToJson(Annotations) };
+        if (!IsTimeless)
         {
-            ["labels"] = ToJson(Labels),
-            ["annotations"] = ToJson(Annotations),
-            ["startsAt"] = JsonText.FormatTime(StartsAt),
-            ["endsAt"] = JsonText.FormatTime(EndsAt),
-        };
+            json["startsAt"] = JsonText.FormatTime(StartsAt);
+            json["endsAt"] = JsonText.FormatTime(EndsAt);
+        }
         if (GeneratorUrl.Length > 0)
         {
             json["generatorURL"] = GeneratorUrl;

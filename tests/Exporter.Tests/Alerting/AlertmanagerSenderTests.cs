@@ -62,9 +62,11 @@ public sealed class AlertmanagerSenderTests
 
     /// <summary>The first alert must be right too: an expired one would resolve that of another sender.</summary>
     [Theory]
-    [InlineData("Mon, 30 Nov 2026 00:05:00", "00:05:00 00:09:00", "00:00:00 00:00:00")]
+    [InlineData("Mon, 30 Nov 2026 00:05:00", "none none", "00:00:00 00:00:00")]
+    [InlineData("Mon, 30 Nov 2026 00:00:50", "00:00:50 00:04:50", "00:00:00 00:00:00")]
     [InlineData("Mon, 30 Nov 2026 00:00:00", "00:00:00 00:04:00", "00:00:00 00:00:00")]
-    [InlineData("Sun, 29 Nov 2026 23:55:00", "23:55:00 00:04:00", "23:55:00 23:55:00")]
+    [InlineData("Sun, 29 Nov 2026 23:59:10", "23:59:10 00:04:00", "23:59:10 23:59:10")]
+    [InlineData("Sun, 29 Nov 2026 16:00:00", "none none", "16:00:00 16:00:00")]
     public async Task AnAlertFiresAndResolvesByBothClocks(string nowThere, string firing, string resolved)
     {
         await using var server = Server(() => RawServer.Response(200, "", $"Date: {nowThere} GMT\r\n"));
@@ -81,7 +83,7 @@ public sealed class AlertmanagerSenderTests
                 .Select(alert => $"{Time(alert["startsAt"])} {Time(alert["endsAt"])}")
         );
 
-        static string Time(JsonNode? node) => ((string)node!)[11..19];
+        static string Time(JsonNode? node) => ((string?)node)?[11..19] ?? "none";
     }
 
     [Theory]

@@ -80,6 +80,14 @@ public sealed class FailingSidecarTests
     [InlineData(3, "20 alertmanager lossy; 40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     [InlineData(3, "learner; 40 sidecar 3 poweroff; 40 sidecar 4 poweroff; 90 disk 5 broken", "DiskBroken MemberFault")]
     [InlineData(3, "loopback-access; 40 service ACCESS off z0", "AllClientsFail")]
+    // The page of a sidecar with a clock eight hours ahead must expire when its host dies.
+    [InlineData(
+        13,
+        "clock 1 28800; 40 io 5 hung; 170 sidecar 1 stop; 170 sidecar 2 stop; 170 sidecar 3 stop; 180 io 5 none; "
+            + "500 sidecar 2 start; 600 io 5 hung",
+        "DiskHung. DiskHung",
+        Traits = ["Run", "release"]
+    )]
     [InlineData(3, "clock 3 -300; 40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     [InlineData(
         7,

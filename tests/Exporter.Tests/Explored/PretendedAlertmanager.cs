@@ -4,6 +4,9 @@ namespace ClustermgrExporter.Tests.Explored;
 /// end-to-end tests compares it with a real one.</summary>
 internal sealed class PretendedAlertmanager(TimeProvider clock)
 {
+    /// <summary>How long an alert without an end time lives.</summary>
+    private static readonly TimeSpan ResolveTimeout = TimeSpan.FromMinutes(5);
+
     private readonly Dictionary<string, (DateTimeOffset Starts, DateTimeOffset Ends)> _alerts = [];
 
     public Dictionary<string, string> Summaries { get; } = [];
@@ -42,7 +45,8 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
         var key = GetKey(
             alert["labels"]!.AsObject().Select(label => KeyValuePair.Create(label.Key, (string)label.Value!))
         );
-        var (starts, ends) = (Parse(alert["startsAt"]), Parse(alert["endsAt"]));
+        var now = clock.GetUtcNow();
+        var (starts, ends) = (Parse(alert["startsAt"]) ?? now, Parse(alert["endsAt"]) ?? now + ResolveTimeout);
         if (ends < starts)
         {
             return false;
@@ -54,7 +58,6 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
         {
             starts = starts < old.Starts ? starts : old.Starts;
             // As in Alertmanager, an earlier end time replaces a later one only if it resolves a firing alert.
-            var now = clock.GetUtcNow();
             ends = old.Ends > ends && (ends > now || old.Ends <= now) ? old.Ends : ends;
         }
         _alerts[key] = (starts, ends);
@@ -62,8 +65,8 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
         return true;
     }
 
-    private static DateTimeOffset Parse(JsonNode? time) =>
-        DateTimeOffset.Parse((string)time!, CultureInfo.InvariantCulture);
+    private static DateTimeOffset? Parse(JsonNode? time) =>
+        time is null ? null : DateTimeOffset.Parse((string)time!, CultureInfo.InvariantCulture);
 
     private sealed class Connection(PretendedAlertmanager to, TimeProvider clock, Func<HttpStatusCode?> findFailure)
         : HttpMessageHandler
