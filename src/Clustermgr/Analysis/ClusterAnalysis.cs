@@ -20,6 +20,9 @@ namespace Clustermgr.Analysis;
 [JsonConverter(typeof(NeverSerialized))]
 public sealed class ClusterAnalysis
 {
+    /// <summary>A sidecar keeps its series through an outage of a minute, and until it has seen the outage end.</summary>
+    private static readonly TimeSpan ListsOutlast = TimeSpan.FromSeconds(75);
+
     // Every response creates an analysis, and most are replaced unread. Each stage runs once, when it is first needed.
     private readonly Lazy<MemberAnalysis> _raft;
     private readonly Lazy<ClientAnalysis> _clients;
@@ -114,8 +117,11 @@ public sealed class ClusterAnalysis
             }
 
             var index = Snapshot.Members.Index().First(member => member.Item.Name == name).Index;
-            // The lists of a sidecar that is cut off would contradict the newer ones of the others.
-            var snapshot = (Snapshot.IsCutOff ? Snapshot.WithoutLists() : Snapshot) with
+            // The lists of a sidecar that stays cut off would contradict the newer ones of the others.
+            var isOutdated =
+                Snapshot.IsCutOff
+                && Snapshot.Members.All(member => member.Up || Snapshot.At - member.Since > ListsOutlast);
+            var snapshot = (isOutdated ? Snapshot.WithoutLists() : Snapshot) with
             {
                 Members = [Snapshot.Members[index]],
                 Settings = Snapshot.Settings with { Sidecar = true, Beside = null },

@@ -88,7 +88,17 @@ public static class SnapshotUpdates
         bool IsStale(DateTimeOffset? readAt, TimeSpan interval) =>
             readAt < snapshot.At - (settings.StaleAfter * interval);
 
-        bool IsStaleSwitch(SwitchRecord entry) => IsStale(entry.ReadAt, settings.TaskInterval);
+        // One more interval lets a sidecar's series outlast an outage of a minute, and the election after it.
+        bool IsStaleSwitch(SwitchRecord entry) =>
+            IsStale(
+                entry.ReadAt
+                    + (
+                        settings.Beside is not null && snapshot.LinearizableReadUp is false
+                            ? settings.TaskInterval
+                            : default
+                    ),
+                settings.TaskInterval
+            );
     }
 
     /// <summary>Drops the switches and the lists of abnormal disks before they are stale.</summary>
