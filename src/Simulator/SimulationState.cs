@@ -168,11 +168,15 @@ internal sealed class SimulationState
         }
         var isExpired = GetExpiryTest(member);
         _nothingAllocatableSince =
-            Volumes.All.Exists(volume => volume.IsAllocatable(isExpired)) || Volumes.TryCreate(Inventory, isExpired)
+            Volumes.All.Exists(volume => volume.IsAllocatable(isExpired)) || TryCreateVolume(isExpired)
                 ? null
                 : _nothingAllocatableSince ?? Now;
         return Now - _nothingAllocatableSince >= Options.Timings.NextAllocation ? 0 : Volumes.AllocatableAsKnown;
     }
+
+    /// <summary>A new volume takes an entry of the raft log.</summary>
+    public bool TryCreateVolume(Func<Disk, bool> isExpired) =>
+        Volumes.TryCreate(Inventory, isExpired) && Raft.Propose();
 
     /// <summary>Records when the quorum is lost and regained, because heartbeats are not stored without one. Call this
     /// after each simulation step.</summary>

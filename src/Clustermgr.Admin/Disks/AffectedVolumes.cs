@@ -92,7 +92,7 @@ public sealed class AffectedVolumes
     private bool MayBeAtRisk(IGrouping<uint, ulong> disks) =>
         disks.Any(_leaving.Contains)
         && (
-            _map.UnknownReason is not null
+            !_map.IsCertain
             || _modes.All.Any(mode => mode!.WritesLeft(disks.Count()) < 0 || mode.IsHalfLost(disks.Count()))
         );
 

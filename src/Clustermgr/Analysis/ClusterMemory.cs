@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
@@ -24,8 +25,11 @@ public sealed record ClusterMemory
 
     public MemberFault? MemberFault { get; init; }
 
-    /// <summary>The number of expired disks by node type and IDC, where failed hosts do not explain them all.</summary>
-    public ImmutableDictionary<(string Type, string Idc), long> ExpiredDisks { get; init; } = [];
+    /// <summary>By node type and IDC; without the IDCs that have no expired disk.</summary>
+    public ImmutableDictionary<(string Type, string Idc), ExpiredCount> ExpiredDisks { get; init; } = [];
+
+    /// <summary>The term of the leader that reported those counts; null until a leader has.</summary>
+    public ulong? StatisticsTerm { get; init; }
 
     /// <summary>Disks that were hung recently, or were hung until they were marked broken, by disk id.</summary>
     public ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> HungDisks { get; init; } = [];

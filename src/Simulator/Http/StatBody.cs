@@ -23,7 +23,7 @@ internal static class StatBody
         }
         stat["volume_stat"] = new JsonObject
         {
-            ["total_volume"] = state.Volumes.All.Count,
+            ["total_volume"] = state.Volumes.All.Count - member.MissingVolumes,
             ["idle_volume"] = state.Volumes.Count(VolumeStatus.Idle),
             ["can_alloc_volume"] = state.CountAllocatable(member),
             ["active_volume"] = state.Volumes.Count(VolumeStatus.Active),

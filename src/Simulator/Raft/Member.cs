@@ -76,6 +76,9 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
     public ulong LagEntries { get; set; }
     public ulong ApplyBacklog { get; set; }
 
+    /// <summary>How many volumes the member's metadata lacks, although it has applied the whole log.</summary>
+    public int MissingVolumes { get; set; }
+
     /// <summary>When the member lost contact with the leader; null while it is in contact.</summary>
     public DateTimeOffset? ContactLostAt { get; set; }
 

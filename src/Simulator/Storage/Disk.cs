@@ -38,6 +38,9 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     /// expires.</summary>
     public DateTimeOffset? UnmountedAt { get; set; }
 
+    /// <summary>Since when the blobnode leaves this disk out of its heartbeats, although the disk is loaded.</summary>
+    public DateTimeOffset? OmittedAt { get; set; }
+
     public long Used { get; set; }
     public long Free => size - Used;
     public long MaxChunks => size / DiskInventory.ChunkSize;

@@ -103,6 +103,20 @@ public sealed class LeaderEligibilityTests
         Assert.Equal(expected, Find(snapshot, snapshot.Members[1]));
     }
 
+    [Theory]
+    [InlineData(100, 1, false)] // the follower answered before the five new volumes
+    [InlineData(99, 1, true)]
+    [InlineData(104, 0, true)] // the follower has applied the same log
+    public void NewVolumesExcuseAtMostTheirOwnNumber(long volumes, int behind, bool differs)
+    {
+        var snapshot = Healthy()
+            .Says(0, Leader(1, 5, [1, 2, 3], 2000) with { Volumes = new() { Total = 100 } })
+            .Says(0, Leader(1, 5, [1, 2, 3], 2005) with { Volumes = new() { Total = 105 } })
+            .Says(1, Follower(2, 5, 1, 2005 - (ulong)behind) with { Volumes = new() { Total = volumes } });
+
+        Assert.Equal(differs, Find(snapshot, snapshot.Members[1]) is not null);
+    }
+
     private static string? Find(ClusterSnapshot snapshot, MemberRecord member) =>
         LeaderEligibility.FindIneligibleReason(snapshot, snapshot.Members[0], member);
 }

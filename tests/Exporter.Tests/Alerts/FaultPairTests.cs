@@ -8,25 +8,7 @@ public sealed class FaultPairTests
 {
     private static readonly int Sample = Sweep.Choose(0, 6);
 
-    /// <summary>Each fault with its commands, and the minutes within which it pages alone.</summary>
-    private static readonly Dictionary<string, (string Commands, int Minutes)> Faults = new()
-    {
-        ["quorum"] = ("kill 1 2", 2),
-        ["hung member"] = ("hang 2", 2),
-        ["dead member"] = ("kill 2", 12),
-        ["partitioned member"] = ("isolate 2", 5),
-        ["idc"] = ("host z1 off", 4),
-        ["other idc"] = ("host z2 off", 4),
-        ["proxy"] = ("service PROXY off z0", 3),
-        ["other proxy"] = ("service PROXY off z2", 4),
-        ["access"] = ("service ACCESS off z0", 3),
-        ["hung disk"] = ("io 2 hung", 3),
-        ["other hung disk"] = ("io 3 hung", 3),
-        ["failed disk"] = ("io 5 failing", 2),
-        ["other failed disk"] = ("io 8 failing", 2),
-        ["repair off"] = ("io 11 failing; switch disk_repair false", 18),
-        ["scheduler"] = ("io 14 failing; service SCHEDULER off", 6),
-    };
+    private static readonly Dictionary<string, PairedFault> Faults = PairedFault.Paging;
 
     private static readonly ConcurrentDictionary<string, Lazy<InputSeries>> Alone = new();
 
@@ -120,8 +102,7 @@ public sealed class FaultPairTests
             _ => false,
         };
 
-    private static string At(int minute, string fault) =>
-        string.Join("; ", Faults[fault].Commands.Split("; ").Select(command => $"{minute}:00 {command}"));
+    private static string At(int minute, string fault) => PairedFault.At(60 * minute, Faults[fault].Begin);
 
     private static InputSeries Play(int minutes, string steps, Action<IncidentRun> more)
     {

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Tests.Alerts;
 using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Numbers;
@@ -43,6 +44,51 @@ public sealed class DiskNumbersTests : SimulatedPolling
         Play("disk 1 broken", 65);
 
         Assert.Equal((15, 14, 2, 1), (FirstIdc.Total, FirstIdc.Available, FirstIdc.Expired, FirstIdc.Broken));
+    }
+
+    [Fact]
+    public void ABrokenDiskThatHadNotExpiredLeavesTheCountAlone()
+    {
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1) });
+        IncidentSteps.Do(Cluster, ["omit", "1", "on"]);
+        Polled.Run(70);
+        RefreshStatistics();
+
+        Play("disk 13 broken", 65);
+
+        Assert.Equal(
+            (1, 1, 1),
+            (FirstIdc.Broken, FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc))
+        );
+    }
+
+    [Theory, InlineData(3), InlineData(1)]
+    public void AHostThatWasNotCountedAddsToAnExpiredDiskAndTakesNothingAway(int disksPerHost)
+    {
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1), DisksPerBlobnode = disksPerHost });
+        IncidentSteps.Do(Cluster, ["omit", "1", "on"]);
+        Polled.Run(70);
+        RefreshStatistics();
+        Polled.Run(60);
+
+        Play("host 5 off", 120);
+        Assert.Equal(1 + disksPerHost, Analysis.Storage.CountExpired("blobnode", FirstIdc));
+        Play("host 5 on", 90);
+        Assert.Equal(1, Analysis.Storage.CountExpired("blobnode", FirstIdc));
+    }
+
+    [Fact]
+    public void ANewLeaderWithAnOlderCountKeepsAnExpiredDisk()
+    {
+        Start(Release with { RefreshInterval = TimeSpan.FromDays(1) });
+        IncidentSteps.Do(Cluster, ["omit", "1", "on"]);
+        Polled.Run(70);
+        Cluster.Update(() => Cluster.State.Refresh(Cluster.State.Raft.ServingLeader!));
+        Polled.Run(10);
+
+        Play("transfer 2", 60);
+
+        Assert.Equal((0, 1), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
     }
 
     [Fact]

@@ -90,6 +90,15 @@ public sealed class ShownNumbersTests
     }
 
     [Fact]
+    public void APendingPageHasThePlainTitle()
+    {
+        using var run = new MeasuredRun("60 kill 3").PlayUntil(120);
+
+        var pending = Assert.Single(run.Exporter.Page.Alerts, alert => alert.Name == "MemberFault");
+        Assert.Equal("Degraded: 10.0.0.3:9998 is down.", run.Exporter.Page.GetDetail(pending));
+    }
+
+    [Fact]
     public void TheRateOfBatchesIsTheirAverage()
     {
         var batches = Enumerable

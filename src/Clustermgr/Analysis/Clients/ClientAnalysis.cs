@@ -206,7 +206,10 @@ public sealed record ClientAnalysis(
             )
             || storage
                 .Snapshot.Members.SelectMany(member => member.Reading?.Blobnodes?.Idcs ?? [])
-                .Any(idc => idc.Expired > storage.CountExpired(ServiceRecord.Blobnode, idc))
+                .Any(idc =>
+                    idc.Expired > storage.CountUnusable(idc)
+                    || idc.Expired > storage.CountExpired(ServiceRecord.Blobnode, idc)
+                )
         );
 
     /// <summary>Replaces the obstacle with its root cause, if a faulty member or outdated disk statistics only make

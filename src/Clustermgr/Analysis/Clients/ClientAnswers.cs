@@ -11,6 +11,9 @@ internal static class ClientAnswers
     /// because a client rarely picks that member.</summary>
     private const int WritesToDisproveMember = 12;
 
+    /// <summary>An access service caches a volume's location for this long. Only a proxy can renew it.</summary>
+    private static readonly TimeSpan VolumeCacheLifetime = TimeSpan.FromMinutes(2);
+
     private static readonly ClientAnswer Works = new(ClientCan.Yes, null, []);
 
     /// <summary>Combines canary results with the members' responses. Null if neither gives a result yet.</summary>
@@ -45,10 +48,25 @@ internal static class ClientAnswers
         var concluded = FromProxies(analysis);
         var canaries = analysis.Snapshot.CanaryTries.ToList();
         var works = canaries.Count > 0 && canaries.TrueForAll(canary => canary.Get.IsFailing is false);
-        var cached = concluded is null ? null : concluded with { Answer = ClientCan.Sometimes, NeedsCache = true };
-        var answer = FindFailing(canaries, canary => canary.Get, concluded) ?? cached ?? (works ? Works : null);
+        var inferred =
+            concluded is not null && MayUseCache(analysis)
+                ? concluded with
+                {
+                    Answer = ClientCan.Sometimes,
+                    NeedsCache = true,
+                }
+                : concluded;
+        var answer = FindFailing(canaries, canary => canary.Get, concluded) ?? inferred ?? (works ? Works : null);
         return AddAttempts(answer, canaries, canary => canary.Get);
     }
+
+    private static bool MayUseCache(HostAnalysis analysis) =>
+        analysis
+            .Hosts.Get(ServiceRecord.Proxy)
+            .Where(proxy => analysis.FindIdcsWithoutProxy().Contains(proxy.Idc))
+            .Any(proxy =>
+                analysis.Snapshot.At - (proxy.Probes.FailingSince ?? proxy.ExpiredSince) < VolumeCacheLifetime
+            );
 
     /// <summary>Adds what real clients get to what the members and the canary show.</summary>
     /// <param name="kind">Selects the verdict on writes or on reads.</param>

@@ -19,6 +19,10 @@ internal static class DiskConditions
             .. FindIdcsWithoutSpareDisk(analysis),
         ];
 
+    /// <summary>Whether the disks of each failed blobnode would be counted.</summary>
+    public static bool AreHostsKnown(DiskAnalysis analysis) =>
+        analysis.Statistics is not null && !analysis.Services.Hosts.IsAnyUnknown(ServiceRecord.Blobnode);
+
     /// <summary>A repair can move a volume unit only to a writable disk on a live host in the same IDC, and the volume
     /// must not use that host yet. The RepairLacksHost alert also checks for progress, which proves that a host
     /// exists.</summary>
@@ -68,7 +72,7 @@ internal static class DiskConditions
     private static IEnumerable<Condition> FindExpiredDisks(DiskAnalysis analysis)
     {
         return ConditionKind.DisksSilent.DecideEach(
-            isKnown: analysis.Statistics is not null && !analysis.Services.Hosts.IsAnyUnknown(ServiceRecord.Blobnode),
+            isKnown: AreHostsKnown(analysis) && !analysis.IsExpiryInDoubt,
             from row in DiskFacts.Idcs(analysis.Statistics)
             let disks = analysis.CountExpired(row.Type, row.Idc) ?? 0
             let idc = row.Idc.Idc

@@ -70,7 +70,10 @@ internal static class MemberConditions
             ),
             .. FindMembers(
                 ConditionKind.MemberDiffers,
-                member => LeaderEligibility.CountsOtherVolumes(snapshot, leader, member),
+                member =>
+                    leader is { Up: true } || snapshot.Settings.Sidecar
+                        ? LeaderEligibility.CountsOtherVolumes(snapshot, leader, member)
+                        : null,
                 member =>
                     [
                         $"{member.Name} knows {member.Reading!.Volumes!.Total} volumes, and the leader "

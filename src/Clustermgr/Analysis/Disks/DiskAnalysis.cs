@@ -22,6 +22,7 @@ public sealed class DiskAnalysis
     // These visit every disk or host, and most analyses are replaced before anything reads them.
     private readonly Lazy<DiskHealths> _health;
     private readonly Lazy<DiskMap> _map;
+    private readonly Lazy<SilentDisks> _silent;
     private readonly Lazy<StatReading?> _statistics;
     private readonly Lazy<StatReading?> _leaderStat;
     private readonly Lazy<ImmutableArray<FailingShards>> _failingShards;
@@ -30,8 +31,9 @@ public sealed class DiskAnalysis
     public DiskAnalysis(MemberAnalysis raft, HostAnalysis services)
     {
         (Raft, Services) = (raft, services);
-        _statistics = new(() => new DiskCounts(services).Update(Snapshot.RecentStatistics));
-        _leaderStat = new(() => new DiskCounts(services).Update(raft.Leader?.Reading));
+        _silent = new(() => new(services));
+        _statistics = new(() => new DiskCounts(Snapshot, _silent.Value).Update(Snapshot.RecentStatistics));
+        _leaderStat = new(() => new DiskCounts(Snapshot, _silent.Value).Update(raft.Leader?.Reading));
         ReturnedBlobnodes =
         [
             .. Snapshot
@@ -80,16 +82,11 @@ public sealed class DiskAnalysis
             ? Reserves.FirstOrDefault(reserve => reserve.Idc == idc) ?? new(idc, 0, 0, null)
             : null;
 
-    /// <summary>Counts disks that clustermgr lists as available, but that are missing or on a failed
-    /// blobnode.</summary>
-    public long CountOffline(IdcReading idc) =>
-        CountAvailable(
-            idc,
-            Services.Hosts.UnusableBlobnodes,
-            Services.Hosts.LostDisks.Count(lost => lost.Host.Idc == idc.Idc)
-        );
+    /// <inheritdoc cref="SilentDisks.CountOffline"/>
+    public long CountOffline(IdcReading idc) => _silent.Value.CountOffline(ServiceRecord.Blobnode, idc);
 
-    /// <summary>Counts disks that clustermgr cannot use, including healthy disks whose heartbeats are lost.</summary>
+    /// <summary>Counts disks that clustermgr cannot use, including healthy disks whose heartbeats are lost. This
+    /// estimate only chooses among the causes of failing writes.</summary>
     public long? CountUnusable(IdcReading idc)
     {
         var unlisted =
@@ -103,29 +100,12 @@ public sealed class DiskAnalysis
             : null;
     }
 
-    /// <summary>Counts the disks that send no heartbeat. Host states correct clustermgr's count, which is refreshed
-    /// only every five minutes, and is 0 right after a member starts.</summary>
-    public long? CountExpired(string type, IdcReading idc)
-    {
-        if (idc.Expired is not { } expired)
-        {
-            return null;
-        }
+    /// <summary>Counts the disks that send no heartbeat. Until clustermgr's next refresh, this can still include
+    /// disks that have recovered.</summary>
+    public long? CountExpired(string type, IdcReading idc) => _silent.Value.Count(type, idc);
 
-        if (type != ServiceRecord.Blobnode)
-        {
-            return Math.Min(expired, GetExpiredLimit(type, idc));
-        }
-
-        // Until the disk list is read, only clustermgr's count covers the disks of a host that is down.
-        var isUncounted =
-            Snapshot.HostChunks is null && Services.Hosts.GetUnavailable(type).Any(host => host.Idc == idc.Idc);
-        expired = Math.Min(
-            expired - CountAvailable(idc, ReturnedBlobnodes),
-            isUncounted ? long.MaxValue : GetExpiredLimit(type, idc)
-        );
-        return Math.Max(expired, CountOffline(idc));
-    }
+    /// <summary>Whether more disks than that may send no heartbeat.</summary>
+    internal bool IsExpiryInDoubt => DiskFacts.Idcs(Statistics).Any(row => _silent.Value.IsInDoubt(row.Type, row.Idc));
 
     /// <summary>Counts the disks that are broken, being repaired, or measured as failed or hung.</summary>
     public long? CountOutOfService(string type, IdcReading idc) =>
@@ -139,14 +119,8 @@ public sealed class DiskAnalysis
         return idc.Available - CountExpired(type, idc) is { } live ? Math.Max(0, live - faulty) : null;
     }
 
-    internal ImmutableDictionary<(string Type, string Idc), long> FindUnexplainedExpiry() =>
-        DiskFacts
-            .Idcs(Snapshot.LastStatistics)
-            .Where(row =>
-                row.Idc.Expired > 0
-                && CountExpired(row.Type, row.Idc) > (row.Type == ServiceRecord.Blobnode ? CountOffline(row.Idc) : 0)
-            )
-            .ToImmutableDictionary(row => (row.Type, row.Idc.Idc), row => CountExpired(row.Type, row.Idc)!.Value);
+    internal ImmutableDictionary<(string Type, string Idc), ExpiredCount> RememberExpiry() =>
+        _silent.Value.Remember(Statistics);
 
     internal ImmutableDictionary<ulong, (DateTimeOffset Began, DateTimeOffset LastSeen)> FindHungDisks(
         Func<ulong, bool> isPaged
@@ -179,16 +153,7 @@ public sealed class DiskAnalysis
         where Snapshot.At - (series.UpAt ?? series.DownAt) < Thresholds.StatisticsRefreshDelay
         select series.Process.Address;
 
-    /// <summary>Caps the count of expired disks at its value from before a member fault, until the members have
-    /// refreshed their statistics. Such a fault makes healthy disks expire. A one-off check knows of no earlier
-    /// fault, so it takes the count of a running exporter.</summary>
-    private long GetExpiredLimit(string type, IdcReading idc) =>
-        Snapshot.ExpiredByExporter.TryGetValue((type, idc.Idc), out var counted) ? counted
-        : Raft.MemberFault is not { } fault || !fault.MayShowInStatistics(Snapshot.At) ? long.MaxValue
-        : fault.ExpiredBefore is not null ? Memory.ExpiredDisks.GetValueOrDefault((type, idc.Idc))
-        : 0;
-
-    private long CountAvailable(IdcReading idc, IEnumerable<string> hosts, int lost = 0)
+    private long CountAvailable(IdcReading idc, IEnumerable<string> hosts)
     {
         var disks = hosts
             .Select(url => Snapshot.HostChunks?.Hosts.GetValueOrDefault(url))
@@ -197,7 +162,7 @@ public sealed class DiskAnalysis
                     ? host.Listed.Count(disk => !disk.IsReadonly && !Snapshot.Disks.HasLeftService(disk.Id))
                     : 0
             );
-        return Math.Min(idc.Available ?? 0, lost + disks);
+        return Math.Min(idc.Available ?? 0, disks);
     }
 
     private IEnumerable<DiskReading> FindFailedOrHung(string type, IdcReading idc) =>

@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Hosts;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
@@ -7,10 +6,8 @@ namespace Clustermgr.Analysis.Disks;
 
 /// <summary>Brings the disk counts of /stat up to date. A member recounts its disks only every five minutes, but its
 /// lists of disks are current.</summary>
-internal sealed class DiskCounts(HostAnalysis services)
+internal sealed class DiskCounts(ClusterSnapshot snapshot, SilentDisks silent)
 {
-    private ClusterSnapshot Snapshot => services.Snapshot;
-
     public StatReading? Update(StatReading? stat)
     {
         if (stat?.Blobnodes is not { } space)
@@ -45,15 +42,15 @@ internal sealed class DiskCounts(HostAnalysis services)
     }
 
     private long? CountListed(string idc, DiskState state) =>
-        Snapshot.Disks.Counts.GetValueOrDefault(state) is { } list
-        && Snapshot.LastStatisticsAt - list.ReadAt < Thresholds.StatisticsRefreshDelay
+        snapshot.Disks.Counts.GetValueOrDefault(state) is { } list
+        && snapshot.LastStatisticsAt - list.ReadAt < Thresholds.StatisticsRefreshDelay
             ? list.ByIdc.GetValueOrDefault(idc)
             : null;
 
     /// <summary>Null until the normal disks have been listed.</summary>
     private IdcReading? CountNormal(IdcReading listed, bool omitsDisks)
     {
-        if (Snapshot.HostChunks is not { } normal || !normal.Knows(listed.Idc))
+        if (snapshot.HostChunks is not { } normal || !normal.Knows(listed.Idc))
         {
             return null;
         }
@@ -74,13 +71,13 @@ internal sealed class DiskCounts(HostAnalysis services)
 
     /// <summary>Counts the disks that have left the list of normal disks, but are still listed as dropping.</summary>
     private int CountJustDropped(string idc, HostChunks normal) =>
-        Snapshot
+        snapshot
             .Disks.All.Where(record => record.Disk.Idc == idc && record.State == DiskState.Dropping)
             .Count(record => normal.GetDisks(record.Disk.Host).All(disk => disk.Id != record.Disk.Id));
 
     /// <summary>A disk keeps its flag when it leaves service, and the statistics go on counting it.</summary>
     private int CountReadOnlyOutOfService(string idc, bool omitsDisks) =>
-        Snapshot
+        snapshot
             .Disks.All.Where(record => record.Disk.Idc == idc && record.Disk.Readonly)
             .Count(record =>
                 record.State is DiskState.Broken or DiskState.Repairing
@@ -103,20 +100,9 @@ internal sealed class DiskCounts(HostAnalysis services)
         };
     }
 
-    /// <summary>Only an available disk can be expired. A disk that has left since the statistics were computed is taken
-    /// to be one of the expired ones, unless failed hosts still explain them all.</summary>
-    private long? CountExpired(IdcReading listed, IdcReading counted)
-    {
-        if (counted.Expired is not { } expired || counted.Available - listed.Available is not (> 0 and var left))
-        {
-            return counted.Expired;
-        }
-
-        var offline = services
-            .Hosts.UnusableBlobnodes.Select(url => Snapshot.HostChunks?.Hosts.GetValueOrDefault(url))
-            .Sum(host => host?.Idc == listed.Idc ? host.Disks : 0);
-        return Math.Max(expired - left, Math.Min(expired, offline));
-    }
+    /// <summary>Only an available disk can be expired, so the count falls when an expired disk leaves.</summary>
+    private long? CountExpired(IdcReading listed, IdcReading counted) =>
+        counted.Expired - Math.Clamp(counted.Available - listed.Available ?? 0, 0, silent.CountDeparted(counted.Idc));
 
     /// <summary>Counts the disks that have left service.</summary>
     private static long? CountLeft(IdcReading idc) => idc.Broken + idc.Repairing + idc.Repaired + idc.Dropped;

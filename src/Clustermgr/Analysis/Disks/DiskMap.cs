@@ -70,6 +70,7 @@ public sealed class DiskMap
         }
 
         UnknownReason = FindDoubt(analysis);
+        IsCertain = UnknownReason is null && !analysis.IsExpiryInDoubt;
 
         void AddLost(ulong disk, string idc) => (_disks[disk], _unavailable[disk]) = (UnitState.Lost, new(idc, []));
     }
@@ -79,6 +80,9 @@ public sealed class DiskMap
 
     /// <summary>The reason why the set of unavailable disks may be incomplete; null if it is complete.</summary>
     public Message? UnknownReason { get; }
+
+    /// <summary>Whether a guard may rely on this map. After a member fault, an expired disk can be missing.</summary>
+    public bool IsCertain { get; }
 
     public bool AreAllHealthy => _hosts.Count + _disks.Count + _readOnly.Count + _unavailable.Count == 0;
 

@@ -370,6 +370,7 @@ internal static class Causes
         )
         {
             Impact = Impact.LessRedundancy,
+            Never = Messages.NeverPullBeforeRepaired,
             FixedWhen = Messages.FixedDisksRepaired,
         },
         new(

@@ -38,9 +38,11 @@ public static class LeaderEligibility
     public static bool CountsOtherVolumes(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
         leader is { Up: true, Reading: { Volumes.Total: { } known, Raft.Applied: { } applied } }
         && member is { Up: true, Reading: { Volumes.Total: { } own, Raft.Applied: { } reached } }
-        && own != known
-        // A volume may have been created between the two responses.
-        && !(own > known ? member : leader).HasNewVolumes
+        // The response with the longer log can include volumes that were created after the other response.
+        && (
+            known - own > (applied > reached ? leader.NewVolumes : 0)
+            || own - known > (reached > applied ? member.NewVolumes : 0)
+        )
         && reached + Thresholds.CaughtUpLagEntries > applied
         && Leadership.NamesCurrentLeader(snapshot, member);
 }

@@ -33,6 +33,10 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
     [
         .. analysis
             .Conditions.Where(condition => condition.State == ConditionState.Unknown)
+            // Probes show that a host is back. A doubt about clustermgr's count must not hold the host's page.
+            .Where(condition =>
+                condition.Kind != ConditionKind.DisksSilent || !DiskConditions.AreHostsKnown(analysis.Storage)
+            )
             .Select(condition => condition.Kind),
     ];
 

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis.Paging;
 
@@ -13,9 +14,6 @@ internal sealed class Pager(
     PageList before
 )
 {
-    /// <summary>A page that waited for ever would hide the next outage.</summary>
-    private static readonly TimeSpan MaxWaitForCause = TimeSpan.FromMinutes(15);
-
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
 
@@ -52,9 +50,9 @@ internal sealed class Pager(
             }
         }
 
-        var over = pages.FindAll(page =>
-            page.State == PageState.Resolved && !pages.Exists(other => WaitsFor(page, other))
-        );
+        // Pages of one kind resolve together. Otherwise the first to go would notify about the others again.
+        var waiting = pages.Where(page => page.State == PageState.Recovering).Select(page => page.Key.Kind);
+        var over = pages.FindAll(page => page.State == PageState.Resolved && !waiting.Contains(page.Key.Kind));
         var votes = new PageVotes(analysis, _evidence);
         var list = new PageList(
             [.. pages.Except(over).OrderBy(page => page.Key.Kind)],
@@ -94,20 +92,9 @@ internal sealed class Pager(
         return PageTransition.Advance(page, sighting, isOverruled, _now);
     }
 
-    /// <summary>Pages of one kind resolve together. Otherwise the first to go would notify about the others again. A
-    /// cause that keeps returning fails clients only now and then, so their page also waits for that cause.</summary>
-    private bool WaitsFor(Page page, Page other) =>
-        (other.State == PageState.Recovering && other.Key.Kind == page.Key.Kind)
-        || (
-            page.Key.IsAboutImpact
-            && other is { State: not PageState.Resolved, Scope: not null }
-            && other.HoldDown > _settings.HoldDown
-            && _now - page.GoneSince < MaxWaitForCause
-        );
-
     private Page Open(PageKey key)
     {
-        var page = new Page(key, _now, _settings.HoldDown, "", "", []) { IsProven = true };
+        var page = new Page(key, _now, _settings.HoldDown, "", "", []) { IsProven = true, State = PageState.Firing };
         return HoldDowns.Extend(page, _now - before.Resolved.LastOrDefault(earlier => earlier.Key == key)?.GoneSince);
     }
 
@@ -147,11 +134,13 @@ internal sealed class Pager(
         fault is { Key.IsAboutImpact: true, IsOverdue: false }
         && open.Exists(page => Postpones(page) && !(fault.IsAboutReads && page.Key.Kind == PageKind.OutOfSpace));
 
-    /// <summary>A faulty proxy or access service does not explain requests that fail through another one. A page
-    /// still counts in the round in which it resolves, so that the next cause can take over.</summary>
+    /// <summary>A cause that is gone counts only while its failed requests are in the last minute, and for one more
+    /// round, so that the next cause can take over. A faulty proxy or access service does not explain requests that
+    /// fail through another one.</summary>
     private bool Postpones(Page page) =>
         page is { Scope: not null, Key.IsAboutImpact: false }
         && _now - page.Since < PageTimers.Postponement
+        && !(before.At - page.GoneSince >= TrafficWindow.Minute)
         && !(page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && analysis.Clients.FailsElsewhere);
 
     private TimeSpan GetTimeLeft(PageCandidate fault, bool isPostponed) =>

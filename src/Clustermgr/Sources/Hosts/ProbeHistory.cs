@@ -18,6 +18,9 @@ public sealed record ProbeHistory
 
     public bool HasAnswered { get; private init; }
 
+    /// <summary>When the probes began to fail; null unless they do.</summary>
+    public DateTimeOffset? FailingSince => Verdict is null or ProbeOutcome.Answers ? null : Since;
+
     public Latency Latency { get; private init; }
 
     /// <summary>Disks that clustermgr lists as normal, and that the blobnode has not loaded.</summary>

@@ -73,8 +73,8 @@ public sealed record MemberRecord
 
     public bool HadSpace { get; init; }
 
-    /// <summary>Whether the number of volumes has grown since the previous poll.</summary>
-    public bool HasNewVolumes { get; init; }
+    /// <summary>How many volumes the member has gained since the previous poll.</summary>
+    public long NewVolumes { get; init; }
 
     /// <summary>When the applied index stopped advancing despite a backlog; null while there is no backlog.</summary>
     public DateTimeOffset? NotAppliedSince { get; init; }

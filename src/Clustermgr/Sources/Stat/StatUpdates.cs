@@ -107,7 +107,7 @@ public static class StatUpdates
             LeaderChanges = member.LeaderChanges + (changed ? 1 : 0),
             NoSpaceSince = reading.Blobnodes?.Writable is <= 0 ? member.NoSpaceSince ?? requestedAt : null,
             HadSpace = member.HadSpace || reading.Blobnodes?.Writable is > 0,
-            HasNewVolumes = reading.Volumes?.Total > member.Reading?.Volumes?.Total,
+            NewVolumes = Math.Max(0, reading.Volumes?.Total - member.Reading?.Volumes?.Total ?? 0),
             NotAppliedSince =
                 !hasBacklog ? null
                 : isUnchanged ? member.NotAppliedSince ?? requestedAt

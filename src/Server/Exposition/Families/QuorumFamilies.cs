@@ -44,10 +44,10 @@ internal static class QuorumFamilies
         ),
         PerCluster(
             "clustermgr_cluster_quorum_margin",
-            "Fault tolerance: how many more voters can fail before the quorum is lost.",
+            "Fault tolerance: how many more voters can fail before the quorum is lost. Take the maximum of all "
+                + "sidecars, because a partitioned sidecar reports a negative value.",
             "A voter counts as failed if it is unresponsive or partitioned. A negative value means that the quorum is "
-                + "lost. A partitioned sidecar also reports a negative value, so take the maximum of all sidecars. "
-                + "Absent until a leader has listed the voters, and while no member answers.",
+                + "lost. Absent until a leader has listed the voters, and while no member answers.",
             analysis => analysis.Polled.Raft.QuorumMargin
         ),
         PerCluster(

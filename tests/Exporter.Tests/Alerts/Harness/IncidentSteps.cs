@@ -221,6 +221,26 @@ internal static class IncidentSteps
             case ["unit", var disk]:
                 cluster.PlaceUnit((uint)Integer(disk));
                 break;
+            case ["omit", var disk, var on]:
+                cluster.Update(() =>
+                    cluster.State.Inventory.Find((uint)Integer(disk)).OmittedAt = on == "on" ? cluster.State.Now : null
+                );
+                break;
+            case ["lack", var id, var volumes]:
+                cluster.UpdateMember(Integer(id), member => member.MissingVolumes = (int)Integer(volumes));
+                break;
+            case ["create", "volume"]:
+                cluster.Update(() =>
+                    cluster.State.Raft.ServingLeader is null || cluster.State.TryCreateVolume(_ => false)
+                );
+                break;
+            case ["hand", "over"]:
+                // Member 3 is left out, so that a fault of its metadata stays that of a follower.
+                if (cluster.Leader is { } leader)
+                {
+                    SimulatorCommands.Execute(cluster, $"transfer {(leader == 1 ? 2 : 1)}");
+                }
+                break;
             case ["noise", var percent]:
                 cluster.State.Access.Traffic.BackgroundShare = Number(percent) / 100;
                 break;
