@@ -91,20 +91,21 @@ public sealed class DiskNumbersTests : SimulatedPolling
         Assert.Equal((0, 1), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
     }
 
-    [Fact]
-    public void ARefreshAtTheEndOfARestartLeavesNoDiskSilent()
+    [Theory]
+    [InlineData(75, 0)]
+    [InlineData(62, 3)] // the probes saw less than a minute of this outage
+    public void ARecoveredHostIsSubtractedOnlyIfItsDisksHadCertainlyExpired(int seconds, int silent)
     {
-        var timings = new Timings { ServiceExpiry = TimeSpan.FromSeconds(70) };
+        var timings = new Timings { ServiceExpiry = TimeSpan.FromSeconds(120) };
         Start(Release with { RefreshInterval = TimeSpan.FromDays(1), Timings = timings });
-        Play("host 1 off", 62);
+        Play("host 1 off", seconds);
         Cluster.Update(() => Cluster.State.Raft.Members.ForEach(Cluster.State.Refresh));
 
         Play("host 1 on", 60);
 
         Assert.Empty(Analysis.Snapshot.Services.GetReturnedBlobnodes(Analysis.Snapshot.At));
-        Assert.Equal((3, 0), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
-        Assert.Null(Risk.UnknownReason);
-        Assert.Empty(Analysis.Incidents);
+        Assert.Equal((3, silent), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
+        Assert.Equal(silent == 0, Risk.UnknownReason is null && Analysis.Incidents.IsEmpty);
     }
 
     [Fact]
