@@ -10,6 +10,9 @@ internal sealed partial class NumberJudge(MeasuredRun run)
     /// <summary>The seconds between two readings of an access service.</summary>
     private const int Reading = 10;
 
+    /// <summary>A share of failures is that of the last minute, and "all" or "none" needs half of it.</summary>
+    private const int Minute = 60;
+
     /// <summary>The newest reading covers the ten seconds before it, and views are refreshed after each poll.</summary>
     private const int ReadingAge = (2 * Reading) + 5;
 
@@ -108,7 +111,7 @@ internal sealed partial class NumberJudge(MeasuredRun run)
 
     private string? CheckShare(string where, Kind kind, double? shown, int now)
     {
-        var shares = GetRecentShares(kind, now);
+        var shares = GetRecentShares(kind, now, Minute);
         return shown < shares.Min() - Rounding || shown > shares.Max() + Rounding
             ? $"{where} shows {shown:P0} of {kind.Name}, but {shares.Min():P0} to {shares.Max():P0} failed"
             : null;
@@ -116,11 +119,11 @@ internal sealed partial class NumberJudge(MeasuredRun run)
 
     private string? CheckCanWrite(double? shown, int now)
     {
-        var shares = GetRecentShares(Writes, now);
+        var (shares, halfMinute) = (GetRecentShares(Writes, now), GetRecentShares(Writes, now, Minute / 2));
         var isWrong = shown switch
         {
             1 => shares.Min() > FailingShare + Rounding,
-            0.5 => (shares.Max() == 0 && !HaveFailuresReturned(now)) || shares.Min() == 1,
+            0.5 => (halfMinute.Max() == 0 && !HaveFailuresReturned(now)) || halfMinute.Min() == 1,
             0 => shares.Max() < 0.9,
             _ => false,
         };
@@ -202,8 +205,9 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         }
     }
 
-    private List<double> GetRecentShares(Kind kind, int now) =>
-        [.. Enumerable.Range(now - ReadingAge, ReadingAge + 1).Select(second => GetShare(kind, second))];
+    /// <param name="window">The seconds that the shown value sums up.</param>
+    private List<double> GetRecentShares(Kind kind, int now, int window = Reading) =>
+        [.. Enumerable.Sequence(now - ReadingAge - window + Reading, now, 1).Select(second => GetShare(kind, second))];
 
     private long CountWrites(int second) => run.Seconds[second].Sent.Writes - run.Seconds[second - 1].Sent.Writes;
 
