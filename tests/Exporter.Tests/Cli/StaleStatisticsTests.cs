@@ -19,6 +19,7 @@ public sealed class StaleStatisticsTests
         cli.Break("host 1 off");
         cli.Pass(150);
         cli.Cluster.Update(() => cli.Cluster.State.Raft.Members.ForEach(cli.Cluster.State.Refresh));
+        cli.Pass(15);
         cli.Break(recovery);
         cli.Pass(90);
 

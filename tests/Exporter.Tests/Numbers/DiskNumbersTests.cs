@@ -92,14 +92,15 @@ public sealed class DiskNumbersTests : SimulatedPolling
     }
 
     [Theory]
-    [InlineData(75, 0)]
-    [InlineData(62, 3)] // the probes saw less than a minute of this outage
-    public void ARecoveredHostIsSubtractedOnlyIfItsDisksHadCertainlyExpired(int seconds, int silent)
+    [InlineData(10, 0)]
+    [InlineData(0, 3)] // the count is first seen after the host's return, so it may be about other disks
+    public void ARecoveredHostIsSubtractedOnlyIfItsDisksWereCertainlyCounted(int secondsUntilReturn, int silent)
     {
         var timings = new Timings { ServiceExpiry = TimeSpan.FromSeconds(120) };
         Start(Release with { RefreshInterval = TimeSpan.FromDays(1), Timings = timings });
-        Play("host 1 off", seconds);
+        Play("host 1 off", 75);
         Cluster.Update(() => Cluster.State.Raft.Members.ForEach(Cluster.State.Refresh));
+        Polled.Run(secondsUntilReturn);
 
         Play("host 1 on", 60);
 
