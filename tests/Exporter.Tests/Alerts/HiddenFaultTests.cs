@@ -103,6 +103,9 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
         {
             (_, Twice2 or Twice6, _, LossKind.Late) when loss.IsFirstTime && HaveOnePage(first, second) =>
                 "The subject fails for the third time within minutes, so its page is still open.",
+            ("hung member" or "partitioned member", "ended", _, LossKind.Late)
+                when loss.IsFirstTime && HaveOnePage(first, second) =>
+                "The member's page is still open, because clients fail until each member has recounted its disks.",
             (
                 "quorum"
                     or "hung member"

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Access;
@@ -14,6 +15,9 @@ internal sealed class Pager(
     PageList before
 )
 {
+    /// <summary>A page that waited for ever would hide the next outage.</summary>
+    private static readonly TimeSpan MaxWaitForCause = TimeSpan.FromMinutes(15);
+
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
 
@@ -50,9 +54,9 @@ internal sealed class Pager(
             }
         }
 
-        // Pages of one kind resolve together. Otherwise the first to go would notify about the others again.
-        var waiting = pages.Where(page => page.State == PageState.Recovering).Select(page => page.Key.Kind);
-        var over = pages.FindAll(page => page.State == PageState.Resolved && !waiting.Contains(page.Key.Kind));
+        var over = pages.FindAll(page =>
+            page.State == PageState.Resolved && !pages.Exists(other => WaitsFor(page, other))
+        );
         var votes = new PageVotes(analysis, _evidence);
         var list = new PageList(
             [.. pages.Except(over).OrderBy(page => page.Key.Kind)],
@@ -91,6 +95,33 @@ internal sealed class Pager(
         }
         return PageTransition.Advance(page, sighting, isOverruled, _now);
     }
+
+    /// <summary>Pages of one kind resolve together. Otherwise the first to go would notify about the others again. A
+    /// cause that keeps returning fails clients only now and then, so their page also waits for that cause, unless
+    /// it has found another one. A local cause cannot be why all clients have failed.</summary>
+    private bool WaitsFor(Page page, Page other) =>
+        (other.State == PageState.Recovering && other.Key.Kind == page.Key.Kind)
+        || (
+            page.Key.IsAboutImpact
+            && (
+                page.Cause is null
+                || FaultAreas.IsSymptom(page.Cause)
+                || FaultAreas.Find(page.Cause) == FaultAreas.Find(other.Cause ?? "")
+            )
+            && (page.Key.Kind == PageKind.SomeClientsFail || other.Scope == OutageScope.Cluster)
+            && _now - page.GoneSince < MaxWaitForCause
+            && KeepsReturning(other.Key)
+        );
+
+    private bool KeepsReturning(PageKey cause) =>
+        analysis.Outages.Values.Any(series =>
+            series.ReturnsByItself(_now)
+            && (
+                series.Process.Service == ProcessKey.Member
+                    ? cause.Kind == PageKind.QuorumDown
+                    : _sidecar.GetKeys(series.Process).Contains(cause)
+            )
+        );
 
     private Page Open(PageKey key)
     {

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
@@ -116,6 +117,18 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             $"If those members have a leader, restore the network of {own}.",
             "Otherwise bring their hosts back."
         );
+    }
+
+    /// <summary>Returns the pages that a dead proxy or access service opens under its own name.</summary>
+    internal PageKey[] GetKeys(ProcessKey process)
+    {
+        var subject = NameOwnHost(process.Address);
+        return process.Service switch
+        {
+            ProcessKey.ProxiesOfIdc => [PageKey.ForProxies(subject), PageKey.AllProxies],
+            ProcessKey.Access => [new(PageKind.SomeClientsFail, subject), new(PageKind.AllClientsFail, subject)],
+            _ => [],
+        };
     }
 
     private static PageCandidate AssumeLostQuorum(ConditionKind needs) =>

@@ -32,7 +32,7 @@ internal sealed record PairedFault(int Minutes, ConditionKind Condition, string 
     {
         ["writes"] = new(3, ConditionKind.WriteRequestsFail, "failures 100", "failures 0"),
         ["expired disk"] = new(9, ConditionKind.DisksSilent, "omit 1 on", "omit 1 off"),
-        ["metadata"] = new(3, ConditionKind.MemberDiffers, "lack 3 39", "lack 3 0"),
+        ["metadata"] = new(3, ConditionKind.MemberDiffers, "lack 3 9", "lack 3 0"),
     };
 
     /// <summary>The fault as it happens a second time, if that differs: no disk fails twice.</summary>

@@ -127,12 +127,15 @@ internal sealed class WatchedFault
 
     /// <summary>The guards of a leader differ from those of a follower, so a member must have one role in both
     /// runs.</summary>
-    private static IEnumerable<(string What, Predicate<ClusterAnalysis> Allows)> GetGuards(
+    private IEnumerable<(string What, Predicate<ClusterAnalysis> Allows)> GetGuards(
         ClusterAnalysis alone,
         ClusterAnalysis beside
     )
     {
-        yield return ("a change of a disk without reading its volumes", analysis => analysis.Storage.DiskMap.IsCertain);
+        if (_fault.Condition == ConditionKind.DisksSilent)
+        {
+            yield return ("a change of a disk without reading volumes", analysis => analysis.Storage.DiskMap.IsCertain);
+        }
         foreach (var (index, member) in alone.Snapshot.Members.Index())
         {
             if ((alone.Raft.Leader?.Name == member.Name) == (beside.Raft.Leader?.Name == member.Name))
