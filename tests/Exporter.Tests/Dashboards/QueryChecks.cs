@@ -6,6 +6,9 @@ namespace ClustermgrExporter.Tests.Dashboards;
 /// links preserve the variables.</summary>
 internal static partial class QueryChecks
 {
+    /// <summary>The subquery with which a graph looks at all of each step, to show the worst value.</summary>
+    public const string EachStep = "[$__interval:15s]";
+
     private const string Source = "${datasource}";
     private const int LongestQuery = 2000;
 
@@ -72,7 +75,9 @@ internal static partial class QueryChecks
         {
             yield return $"{where}: an expression of {text.Length} characters";
         }
-        if (Interval().Match(text) is { Success: true } interval)
+        // Inside such a subquery, a rate must be shorter than the step, and have samples when scraped every minute.
+        var varying = text.Contains(EachStep) ? text.Replace(EachStep, "").Replace("[4m]", "") : text;
+        if (Interval().Match(varying) is { Success: true } interval)
         {
             yield return $"{where}: a fixed interval: {interval.Value}";
         }
