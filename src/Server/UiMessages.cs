@@ -75,6 +75,8 @@ internal static class UiMessages
 
     public static Message Voters(int voters, int quorum) => Of($"{voters} voters, {quorum} needed");
 
+    public static Message ReadOnlyDisks(object count) => Of($"Read-only disks: {count}");
+
     public static Message ExpiredDisks(object count) => Of($"{count} offline");
 
     public static Message WritableShare(string? percent, string capacity) =>

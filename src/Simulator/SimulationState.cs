@@ -129,9 +129,9 @@ internal sealed class SimulationState
         var error = (long)(CreateRandom(ErrorStream, member.Id).NextDouble() * 4) * Inventory.Disks.Count / 12;
         member.Space = new JsonObject
         {
-            ["space_stat"] = SpaceStat.Create(this, false, disk => Heartbeats.IsExpired(disk, member), error),
+            ["space_stat"] = SpaceStat.Create(this, member, false, disk => Heartbeats.IsExpired(disk, member), error),
             ["shard_node_space_stat"] =
-                Options.Version >= ServerVersion.Master ? SpaceStat.Create(this, true, _ => false, 0) : null,
+                Options.Version >= ServerVersion.Master ? SpaceStat.Create(this, member, true, _ => false, 0) : null,
         }.OmitNulls();
     }
 

@@ -192,6 +192,36 @@ public sealed class DoctorTests
         Assert.Contains("No check failed. Not checked: label-limit", output, StringComparison.Ordinal);
     }
 
+    /// <summary>Thanos Query sets each external label on every series, as this relabeling does.</summary>
+    [Theory, InlineData("cluster", true), InlineData("prometheus_cluster", false)]
+    public async Task DoctorNamesAnExternalLabelThatReplacesTheClusterName(string label, bool isReplaced)
+    {
+        AlertChain.Need();
+        await using var site = new Site();
+        var cluster = site.Keep(LocalCluster.Start());
+        var exporter = site.Keep(await ExporterProcess.StartAsync([.. cluster.Flags], Ct));
+        var prometheus = await site.StartServerAsync(
+            $"rule_files: [{Site.CompactRules}]\n{Attach(await site.StartAlertmanagerAsync())}"
+                + Site.Scrape($"metric_relabel_configs: [{{ target_label: {label}, replacement: eu }}],", exporter)
+        );
+        string[] flags = [.. cluster.Flags, $"--exporter={exporter.Root}", $"--prometheus={prometheus}"];
+        var expected = isReplaced ? "rename the label cluster in external_labels" : "arrive with their labels";
+        var output = "";
+
+        await Eventually.HoldsAsync(
+            TimeSpan.FromMinutes(3),
+            $"doctor says: {expected}",
+            async stop =>
+            {
+                (_, output, _) = await ExporterProcess.RunAsync(["doctor", .. flags], stop);
+                return output.Contains(expected, StringComparison.Ordinal);
+            },
+            () => output,
+            Ct,
+            between: TimeSpan.FromSeconds(5)
+        );
+    }
+
     [Fact]
     public async Task DoctorFailsAnExporterWhoseLastReloadFailed()
     {

@@ -15,8 +15,7 @@ using Clustermgr.Sources.Stat;
 namespace Clustermgr.Analysis;
 
 /// <summary>The complete analysis of a cluster, whose last stages find incidents and pages. The analysis is a pure
-/// function
-/// of the snapshot and the memory; docs/architecture.md describes the stages.</summary>
+/// function of the snapshot and the memory; docs/architecture.md describes the stages.</summary>
 [JsonConverter(typeof(NeverSerialized))]
 public sealed class ClusterAnalysis
 {
@@ -96,9 +95,8 @@ public sealed class ClusterAnalysis
         {
             var working = Snapshot.Sidecars.Where(peer => peer.Report?.NodeId is not null);
             var standsIn =
-                Snapshot.Sidecars.FirstOrDefault(peer => peer.Member == Whole.Raft.Leader?.Name)
-                    is { State: SidecarState.Gone or SidecarState.Stalled }
-                        or { Report: { NodeId: null } }
+                Snapshot.Sidecars.FirstOrDefault(peer => peer.Member == Whole.Raft.Leader?.Name) is { } leader
+                && (IsMissing(leader) || leader is { State: SidecarState.Stalled } or { Report: { NodeId: null } })
                 && Snapshot.Members is [{ Up: true, NodeId: var own }]
                 && working.All(peer => peer.Node > own);
             return standsIn ? Whole.Storage : Storage;
@@ -147,7 +145,15 @@ public sealed class ClusterAnalysis
     /// <summary>Whether this sidecar reports on another member, because that member's sidecar does not
     /// answer.</summary>
     public bool StandsInFor(MemberRecord member) =>
-        Polled != this && Snapshot.Sidecars.Any(peer => peer.Member == member.Name && peer.State == SidecarState.Gone);
+        Polled != this && Snapshot.Sidecars.Any(peer => peer.Member == member.Name && IsMissing(peer));
+
+    /// <summary>If no sidecar has ever answered, their port may be closed, and each still reports for itself.</summary>
+    private bool IsMissing(SidecarRecord peer) =>
+        peer.State == SidecarState.Gone
+        || (
+            peer.State == SidecarState.NeverSeen
+            && Snapshot.Sidecars.Any(other => other.State != SidecarState.NeverSeen)
+        );
 
     public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => new(snapshot);
 

@@ -102,6 +102,8 @@ public static class Messages
 
     public static Message Partitioned(string member) => Of($"{member} is partitioned from the other members");
 
+    public static Message ReportsNoSpace(string member) => Of($"{member} reports no space yet");
+
     public static Message RemovedAndRuns(string member) => Of($"{member} was removed, and still runs");
 
     public static Message IsReadOnly(string member) => Of($"{member} is read-only");
@@ -390,6 +392,7 @@ public static class Messages
 
     public static Message Wait(Message reason) => Of($"Wait: {reason}.");
 
+    public static Message WaitForFirstCount => Of($"a member counts the disks within 5 minutes of its start");
     public static Message WaitForSafeRestart => Of($"clearing readonly can take a restart, which is not safe yet");
     public static Message WaitForVolumeRelease => Of($"units move once the proxies release their volumes");
     public static Message WaitForQuorum => Of($"the quorum must be back first");
@@ -422,6 +425,7 @@ public static class Messages
     public static Message FixedLeaderElected => Of($"a leader is elected");
     public static Message FixedQuorum => Of($"a majority of the members follows one leader");
     public static Message FixedWritesAndQuorum => Of($"clients write again, and two members follow one leader");
+    public static Message FixedMemberCounted => Of($"the member reports writable space");
     public static Message FixedMemberStopped =>
         Of($"it does not answer any more; then take it out of all configurations");
     public static Message FixedNoneReadOnly => Of($"no member is read-only");

@@ -107,6 +107,9 @@ public sealed record ClusterSnapshot
     /// <summary>Free chunks by host; null before the first listing of all normal disks, and once it is stale.</summary>
     public HostChunks? HostChunks { get; init; }
 
+    /// <summary>The normal disks that take no writes; empty until the normal disks are listed.</summary>
+    public IEnumerable<(HostSpace Host, DiskChunks Disk)> ReadOnlyDisks => HostChunks?.FindReadOnly(Disks) ?? [];
+
     /// <summary>The last listing, however old: its chunk counts go stale, but the paths and racks do not.</summary>
     public HostChunks? LastHostChunks { get; init; }
 

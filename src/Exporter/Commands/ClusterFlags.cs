@@ -16,7 +16,7 @@ internal sealed class ClusterFlags(bool mustBeNamed = false, bool takesSeveral =
     private const int MaxNames = 20;
 
     private const string NoSource =
-        "no cluster is named; give --config.file=exporter.yaml, "
+        $"no cluster is configured; give --config.file=FILE unless the file is {SourceFlags.DefaultFile}, "
         + "or --clustermgr.url=http://10.0.0.1:9998 for each member of one cluster";
 
     private readonly SourceFlags _source = new(isOneOff: true);

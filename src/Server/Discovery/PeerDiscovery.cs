@@ -146,11 +146,7 @@ internal sealed class PeerDiscovery(
         }
         _listedAt = time.GetTimestamp();
         var listed = leader.Peers.RemoveAll(peer => peer.Id == member.NodeId);
-        var kept = known.RemoveAll(saved =>
-            !listed.Any(peer =>
-                peer.Id == saved.Node && $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == saved.Url
-            )
-        );
+        var kept = known.RemoveAll(saved => !IsListed(saved) && !StillAnswers(saved));
         var peers = await PeerLocator.FindAsync(
             cluster,
             own,
@@ -191,6 +187,20 @@ internal sealed class PeerDiscovery(
             .Where(peer => others.All(found => found.Node != peer.Id))
             .Select(peer => (peer.Id, peer.Host));
         await UseAsync(own, [.. others], Describe(unfound));
+
+        bool IsListed(FoundPeer saved) =>
+            listed.Any(peer =>
+                peer.Id == saved.Node && $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == saved.Url
+            );
+
+        // A removed member that goes on running loses heartbeats, and rejects clients.
+        bool StillAnswers(FoundPeer saved) =>
+            !listed.Any(peer =>
+                peer.Id == saved.Node || $"{PeerLocator.GetAddress(cluster, own, peer)?.Url}" == saved.Url
+            )
+            && analysis.Snapshot.Members.Any(other =>
+                other.Name == saved.Name && other.Reading?.Raft.NodeId == saved.Node
+            );
 
         ClustermgrClient CreateClient(MemberConfig target) =>
             _collectors.CreateClient(target, cluster, config, connections);

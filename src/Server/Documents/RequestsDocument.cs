@@ -3,7 +3,7 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Documents;
 
-/// <summary>The newest requests of real clients, for the API, the status page and status.</summary>
+/// <summary>The current requests of real clients, for the API, the status page and status.</summary>
 internal sealed class RequestsDocument(ClientRequests requests)
 {
     public double? WritesPerSecond => requests.GetRate(traffic => traffic.Writes).PerSecond;

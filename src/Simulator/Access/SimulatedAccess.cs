@@ -320,7 +320,7 @@ internal sealed class SimulatedAccess(SimulationState state)
     private bool HasSpace()
     {
         var running = state.Raft.Members.FindAll(member =>
-            member is { Listening: true, Hung: false, IsUnplugged: false }
+            member is { Listening: true, Hung: false, IsUnplugged: false, IsKnownToClients: true }
         );
         if (running.Count == 0)
         {

@@ -59,6 +59,9 @@ internal sealed class Member(ulong id, string httpHost, string raftHost)
 
     /// <summary>Whether the partition hides the member from blobnodes and access services too.</summary>
     public bool IsUnplugged { get; set; }
+
+    /// <summary>Whether the access services have the member's address in their configuration.</summary>
+    public bool IsKnownToClients { get; set; } = true;
     public DateTimeOffset StartedAt { get; set; }
 
     public Role Role { get; set; }

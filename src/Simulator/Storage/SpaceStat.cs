@@ -7,14 +7,24 @@ internal static class SpaceStat
 
     /// <summary>Computes the statistics as clustermgr does: space counts only normal disks, "available" includes
     /// expired disks, and "total" and the chunk counts include every disk that was ever registered.</summary>
+    /// <param name="member">A member that has applied nothing yet knows no disk.</param>
     /// <param name="shardnodes">True for shardnode disks, false for blobnode disks.</param>
     /// <param name="expired">Whether the reporting member considers a disk's heartbeat expired.</param>
     /// <param name="chunkError">The number of used chunks that this member miscounts as free.</param>
-    public static JsonObject Create(SimulationState state, bool shardnodes, Func<Disk, bool> expired, long chunkError)
+    public static JsonObject Create(
+        SimulationState state,
+        Member member,
+        bool shardnodes,
+        Func<Disk, bool> expired,
+        long chunkError
+    )
     {
         var (options, inventory) = (state.Options, state.Inventory);
         var master = options.Version >= ServerVersion.Master;
-        var disks = shardnodes ? inventory.ShardnodeDisks : inventory.Disks.FindAll(disk => !IsLeftOut(disk));
+        var disks =
+            member.LastIndex == 0 ? []
+            : shardnodes ? inventory.ShardnodeDisks
+            : inventory.Disks.FindAll(disk => !IsLeftOut(disk));
         var normal = disks.FindAll(disk => disk.Status == SimulatedDiskStatus.Normal);
         var available = normal.FindAll(disk => !disk.Readonly);
         var live = available.FindAll(disk => !expired(disk));
@@ -28,7 +38,7 @@ internal static class SpaceStat
             ["reserved_space"] = master ? 0 : null,
             ["writable_space"] = shardnodes ? free : CountWritable(live, options.Idcs.Count, inventory),
             [shardnodes ? "total_shard_node" : "total_blob_node"] = Count(
-                shardnodes ? disks.Count : inventory.Blobnodes.Count
+                shardnodes || member.LastIndex == 0 ? disks.Count : inventory.Blobnodes.Count
             ),
             ["total_disk"] = disks.Count,
         }.OmitNulls();

@@ -119,6 +119,7 @@ public sealed class MemberCommandTests : IDisposable
         Assert.Equal(
             """
             prod-z0: node 1 (10.0.0.1:9998) leads in term 7; 3 voters, quorum 2
+            a member that starts empty reports no space for five minutes: if access services reach 10.0.0.4:9998 meanwhile, their writes fail intermittently
             warning: 4 voters tolerate as many failures as 3: an odd number is better
             addresses from --clustermgr.url
             to be sent, once:
@@ -127,7 +128,7 @@ public sealed class MemberCommandTests : IDisposable
             send it? [y/N] y
             sent: 200
             done: the leader lists node 4 (10.0.0.4:10110) as a voter; now node 1 (10.0.0.1:9998) leads in term 7; 4 voters, quorum 3
-            next: start its process with nodeId 4, empty metadata directories (db_path, raft_wal_dir) and a raft_node_config.members of exactly the present members, itself included; watch its lag with member list; and add it to the exporter's configuration
+            next: start its process with nodeId 4, empty metadata directories (db_path, raft_wal_dir), a raft_node_config.members of exactly the present members, itself included, and an unused port in bind_addr, so that no client reaches it; when member list shows that it has caught up, restore bind_addr, restart it, and add it to the exporter's configuration
 
             """,
             _acted.Screen

@@ -51,7 +51,7 @@ public sealed class ClusterFlagsTests : IDisposable
     [Fact]
     public void MissingClusterErrorMentionsConfigFileAndUrlFlags() =>
         Refused(
-            "no cluster is named; give --config.file=exporter.yaml, "
+            "no cluster is configured; give --config.file=FILE unless the file is /etc/clustermgr-exporter/exporter.yaml, "
                 + "or --clustermgr.url=http://10.0.0.1:9998 for each member of one cluster",
             Load([])
         );

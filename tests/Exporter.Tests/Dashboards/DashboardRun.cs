@@ -12,9 +12,22 @@ internal sealed record DashboardIncident(
     string Settings = ""
 );
 
+internal enum DashboardLayout
+{
+    Central,
+    Twice,
+    Sidecars,
+
+    /// <summary>The sidecar of the first leader has stopped before the incident.</summary>
+    StoppedSidecar,
+
+    /// <summary>The first leader has never had a sidecar.</summary>
+    MissingSidecar,
+}
+
 /// <summary>Plays one incident, and judges the panels before the fault, from one scrape after the page until the fix,
 /// and after the recovery.</summary>
-internal sealed class DashboardRun(DashboardIncident incident, ExporterPlacement layout)
+internal sealed class DashboardRun(DashboardIncident incident, DashboardLayout layout)
 {
     private const string ClusterState = "cluster/What is broken/A",
         FleetState = "fleet/Clusters/K",
@@ -42,6 +55,14 @@ internal sealed class DashboardRun(DashboardIncident incident, ExporterPlacement
     /// <summary>Leaves time for heartbeats, a refresh of the statistics, and the end of the pages.</summary>
     private readonly TimeSpan _recoveredAt = TimeSpan.FromMinutes(incident.EndMinute + 8);
     private readonly List<Moment> _truth = [];
+
+    private ExporterPlacement Placement =>
+        layout switch
+        {
+            DashboardLayout.Central => ExporterPlacement.Central,
+            DashboardLayout.Twice => ExporterPlacement.Twice,
+            _ => ExporterPlacement.Sidecars,
+        };
 
     public async Task<List<string>> FindMistakesAsync(CancellationToken ct)
     {
@@ -75,12 +96,14 @@ internal sealed class DashboardRun(DashboardIncident incident, ExporterPlacement
         [
             "0:00 traffic 10",
             // Real exporters do not read their lists at the same moment.
-            layout == ExporterPlacement.Central
+            layout == DashboardLayout.Central
                 ? ""
                 : "0:20 exporter 2 restart",
+            layout == DashboardLayout.StoppedSidecar ? "1:00 exporter 1 leave" : "",
+            layout == DashboardLayout.MissingSidecar ? "0:00 exporter 1 leave" : "",
             .. incident.Fault.Split(", ").Select(command => $"{FaultAt.TotalSeconds} {command}"),
             $"{_fixAt.TotalSeconds} {incident.Fix}",
-            .. layout == ExporterPlacement.Sidecars && incident.Fault.Split(' ') is ["vanish", .. var hosts]
+            .. Placement == ExporterPlacement.Sidecars && incident.Fault.Split(' ') is ["vanish", .. var hosts]
                 ? hosts.Select(LoseSidecar)
                 : [],
         ];
@@ -98,7 +121,7 @@ internal sealed class DashboardRun(DashboardIncident incident, ExporterPlacement
                 Script = played.Script + RecordTruth,
                 DecidesTickets = true,
             },
-            layout
+            Placement
         );
     }
 
@@ -156,12 +179,23 @@ internal sealed class DashboardRun(DashboardIncident incident, ExporterPlacement
             }
         }
         foreach (
-            var row in truth.Where(row => row.Count(one => one.CanBeKnown) == recent.Count && !shown.Contains(row.Key))
+            var row in truth.Where(row =>
+                row.Count(one => one.CanBeKnown) == recent.Count
+                && !shown.Contains(row.Key)
+                && !NeedsTheMissingSidecar(query, row.Key)
+            )
         )
         {
             yield return (query, $"{row.Key} is absent, and is truly {row.Last().Min}");
         }
     }
+
+    /// <summary>The other sidecars tell only whether a member is up (A) and safe to restart (G). Only the leader
+    /// knows the lag of any member (F).</summary>
+    private bool NeedsTheMissingSidecar(string query, string row) =>
+        layout is DashboardLayout.StoppedSidecar or DashboardLayout.MissingSidecar
+        && Regex.IsMatch(query, "^cluster/Members/[^AG]")
+        && (row.StartsWith("10.0.0.1:", StringComparison.Ordinal) || query.EndsWith('F'));
 
     private IEnumerable<(string Query, string Text)> CompareAlerts(
         Func<string, IEnumerable<ShownRow>> shown,

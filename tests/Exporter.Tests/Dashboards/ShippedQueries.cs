@@ -14,13 +14,22 @@ internal static partial class ShippedQueries
         select ($"{name}/{query.Panel}/{query.RefId}", Interpolate(query.Expression))
     ).ToDictionary();
 
-    public static readonly HashSet<string> Metrics =
-    [
-        .. Rules.Compact.Metrics,
-        .. ByName.Values.SelectMany(query => Regex.Matches(query, @"clustermgr_\w+")).Select(match => match.Value),
-    ];
+    public static readonly HashSet<string> Metrics = FindMetrics(ByName);
+
+    public static Task<ILookup<(string Query, TimeSpan At), ShownRow>> EvaluateAsync(
+        InputSeries input,
+        IEnumerable<TimeSpan> times,
+        CancellationToken ct
+    ) => EvaluateAsync(ByName, input, times, ct);
+
+    public static HashSet<string> FindMetrics(Dictionary<string, string> queries) =>
+        [
+            .. Rules.Compact.Metrics,
+            .. queries.Values.SelectMany(query => Regex.Matches(query, @"clustermgr_\w+")).Select(match => match.Value),
+        ];
 
     public static async Task<ILookup<(string Query, TimeSpan At), ShownRow>> EvaluateAsync(
+        Dictionary<string, string> queries,
         InputSeries input,
         IEnumerable<TimeSpan> times,
         CancellationToken ct
@@ -29,11 +38,15 @@ internal static partial class ShippedQueries
         // No result is expected, so promtool prints each one after its query. A comment names the query and the time.
         var tests =
             from at in times
-            from query in ByName
+            from query in queries
             let text = JsonSerializer.Serialize($"{query.Value} # {query.Key}@{at.TotalSeconds}")
             select $"  - {{expr: {text}, eval_time: {at.TotalSeconds}s}}";
         using var folder = new TempFolder();
-        var test = input.TestFile(folder.Write("rules.yaml", Rules.Compact.WithoutTexts.Text), Metrics, tests);
+        var test = input.TestFile(
+            folder.Write("rules.yaml", Rules.Compact.WithoutTexts.Text),
+            FindMetrics(queries),
+            tests
+        );
         var (_, output) = await ExternalTool.RunAsync(
             "promtool",
             ["test", "rules", folder.Write("test.yaml", test)],
@@ -69,12 +82,14 @@ internal static partial class ShippedQueries
             );
     }
 
-    private static string Interpolate(string query) =>
+    public static string Interpolate(string query, string step = "15s") =>
         new StringBuilder(query)
             .Replace("$cluster", "prod")
             .Replace("$idc", ".*")
             .Replace("$member", ".*")
             .Replace("$__range", "6h")
+            .Replace("$__rate_interval", "4m")
+            .Replace("$__interval", step)
             .ToString();
 
     [GeneratedRegex("""# (?<query>[^"@]+)@(?<at>\d+)", time: .*\n\s*got: (?<rows>.*)""")]

@@ -46,15 +46,18 @@ public sealed class TrueDashboardTests
     public static TheoryData<string, string> Cases =>
         [
             .. from incident in Incidents.Take(Sweep.Choose(3, Incidents.Length))
-            where Regex.IsMatch(incident.Name, Environment.GetEnvironmentVariable("INCIDENT") ?? "")
-            from layout in Sweep.Choose<string[]>(["Sidecars"], ["Central", "Twice", "Sidecars"])
-            select (incident.Name, layout),
+            from layout in Sweep.Choose(
+                incident.Name == "proxies-die" ? [DashboardLayout.StoppedSidecar] : [DashboardLayout.Sidecars],
+                Enum.GetValues<DashboardLayout>()
+            )
+            where Regex.IsMatch($"{incident.Name} {layout}", Environment.GetEnvironmentVariable("INCIDENT") ?? "")
+            select (incident.Name, $"{layout}"),
         ];
 
     [Theory, MemberData(nameof(Cases))]
     public async Task PanelsAreTrueBeforeDuringAndAfterAnIncident(string name, string layout)
     {
-        var run = new DashboardRun(Incidents.Single(one => one.Name == name), Enum.Parse<ExporterPlacement>(layout));
+        var run = new DashboardRun(Incidents.Single(one => one.Name == name), Enum.Parse<DashboardLayout>(layout));
 
         var mistakes = await run.FindMistakesAsync(TestContext.Current.CancellationToken);
 

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Incidents;
 using ClustermgrExporter.Documents;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Tests.Explored;
@@ -25,7 +26,7 @@ public sealed class ShownNumbersTests
     [Theory]
     [InlineData(100, "No client can write: no cause was found", "100% of writes, 0% of reads")]
     [InlineData(37, "37% of writes fail: no cause was found", "37% of writes, 0% of reads")]
-    public void TheTitleAndTheTileShowTheNewestReading(int percent, string title, string tile)
+    public void TheTitleAndTheTileLeaveOutTheTimeBeforeTheFailures(int percent, string title, string tile)
     {
         using var run = new MeasuredRun($"103 failures {percent}").PlayUntil(125);
 
@@ -87,6 +88,43 @@ public sealed class ShownNumbersTests
         ).PlayUntil(899);
 
         Assert.Equal(1, run.Seconds[^1].Shown!.Series[("cluster_can_write", "")]);
+    }
+
+    [Fact]
+    public void TheTitleOfUnevenFailuresIsTheShareOfTheLastMinute()
+    {
+        int[] shares = [58, 32, 70, 100, 17, 0, 45, 100, 0, 0, 60, 30, 100, 10];
+        var steps = shares.Select((share, reading) => $"{100 + (10 * reading)} failures {share}");
+        using var run = new MeasuredRun($"{string.Join("; ", steps)}; 240 failures 0");
+
+        for (var second = 134; second < 240; second += 5)
+        {
+            var title = Assert.Single(run.PlayUntil(second).Exporter.Analysis.Incidents).Title;
+            Assert.Matches(@"^[2-6]\d% of writes fail: no cause was found$", title);
+        }
+        Assert.Equal(Impact.SomeClients, Assert.Single(run.PlayUntil(500).Incidents).Impact);
+    }
+
+    [Theory]
+    [InlineData("100 failures 95", 200, "95% of writes fail")]
+    [InlineData("100 failures 40; 200 failures 100", 225, "% of writes fail")]
+    [InlineData("100 failures 40; 200 failures 100", 245, "No client can write")]
+    public void NoClientCanWriteOnlyIfNothingHasSucceededForHalfAMinute(string steps, int second, string title)
+    {
+        using var run = new MeasuredRun(steps).PlayUntil(second);
+
+        Assert.Contains(title, Assert.Single(run.Exporter.Analysis.Incidents).Title, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void StatusAndTheStatusPageCountAndNameReadOnlyDisks()
+    {
+        using var run = new MeasuredRun("10 disk 4 readonly; 10 disk 20 readonly; 10 disk 7 dropping").PlayUntil(330);
+
+        var analysis = run.Exporter.Analysis;
+        Assert.Contains(("disks", "2 read-only; 1 not normal: 1 dropping"), SummaryRows.List(analysis, []));
+        Assert.Equal(["4", "20"], DiskReports.ReadOnly(analysis.Snapshot).Rows.Select(row => row.Cells[0].Text));
+        Assert.Contains("Read-only disks: 2", $"{DiskTables.ReadOnly(analysis.Snapshot)}", StringComparison.Ordinal);
     }
 
     [Fact]

@@ -35,6 +35,9 @@ public sealed record ClientAnalysis(
     public (ClientAnswer? Writes, ClientAnswer? Reads) Shown =>
         (BridgeWaves(Latest.Writes, both => both.Writes), BridgeWaves(Latest.Reads, both => both.Reads));
 
+    /// <summary>What the title of a cause shows. While the cause stands in the way, a good reading may be luck.</summary>
+    internal (ClientAnswer? Writes, ClientAnswer? Reads) Blamed => HaveRecovered ? Latest : Shown;
+
     public HostAnalysis Services => Storage.Services;
     public ClusterSnapshot Snapshot => Storage.Snapshot;
 
@@ -116,6 +119,7 @@ public sealed record ClientAnalysis(
             services,
             inferred is { Answer: ClientCan.No, Obstacle: WriteObstacle.ReadOnly }
         );
+        inferred = AddUncounted(inferred, byMember, requests);
         DateTimeOffset? since = inferred?.Obstacle is null ? null : memory.RejectingSince ?? snapshot.At;
         var (writes, reads) = (ClientAnswers.Write(snapshot, inferred, since), ClientAnswers.Read(services));
         return new(
@@ -146,14 +150,39 @@ public sealed record ClientAnalysis(
                 : answer;
     }
 
+    /// <summary>Blames the members that have not counted the disks, if nothing else stands in the way. Clients ask a
+    /// random member, if they know its address at all. So such a member is no cause if no write fails, or if all do.
+    /// </summary>
+    private static ClientAnswer? AddUncounted(
+        ClientAnswer? inferred,
+        ImmutableArray<ClientWrites?> byMember,
+        ClientRequests requests
+    )
+    {
+        ImmutableArray<string> names =
+        [
+            .. from member in requests.Snapshot.Members.Zip(byMember)
+            where member.Second?.Obstacle == WriteObstacle.Uncounted
+            select member.First.Name,
+        ];
+        return
+            !names.IsEmpty
+            && inferred is { Obstacle: null }
+            && requests.Writes is { IsFresh: false, Answer: not ClientCan.No }
+            ? new(ClientCan.Sometimes, WriteObstacle.Uncounted, names)
+            : inferred;
+    }
+
     private ClientAnswer? BridgeWaves(
         ClientAnswer? latest,
         Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind
     )
     {
-        var areAllUnsteady = kind((Requests.Writes, Requests.Reads)).KeepsReturning;
-        var unsteady = Requests.Counted.RemoveAll(access => !kind(Requests.GetVerdicts(access)).KeepsReturning);
-        if (latest is { Answer: not ClientCan.Yes } || (unsteady.IsEmpty && !areAllUnsteady))
+        var all = kind((Requests.Writes, Requests.Reads));
+        var unsteady = Requests.Counted.RemoveAll(access =>
+            kind(Requests.GetVerdicts(access)) is { KeepsReturning: false, MayBeLucky: false }
+        );
+        if (latest is { Answer: not ClientCan.Yes } || (unsteady.IsEmpty && !all.KeepsReturning))
         {
             return latest;
         }
@@ -161,6 +190,7 @@ public sealed record ClientAnalysis(
         {
             Tried = latest?.Tried,
             LastWorkedAt = latest?.LastWorkedAt,
+            FailedPercent = all.MayBeLucky ? Requests.GetFailedPercent(all.Current) : null,
             Failing =
             [
                 .. (unsteady.IsEmpty ? Requests.Counted : unsteady).Select(access => (access.Name, "on and off")),

@@ -65,6 +65,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
             WriteObstacle.Vanished => Messages.UnreachableMemberBlocks(JoinedWhere),
             WriteObstacle.CutOff => Messages.Partitioned(JoinedWhere),
             WriteObstacle.Removed => Messages.RemovedProcessRuns(JoinedWhere),
+            WriteObstacle.Uncounted => Messages.ReportsNoSpace(JoinedWhere),
             WriteObstacle.Hosts => Where.IsEmpty ? Messages.TooFewFreeHosts : Messages.TooFewLiveHosts(JoinedWhere),
             WriteObstacle.Returning => Messages.HostsCountedSoon,
             WriteObstacle.Space => Messages.DisksFull,

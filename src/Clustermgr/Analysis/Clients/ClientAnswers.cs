@@ -114,12 +114,7 @@ internal static class ClientAnswers
                 : known.Answer == ClientCan.No && verdict.Answer != ClientCan.Yes ? ClientCan.No
                 : ClientCan.Sometimes,
             Failing = [.. errors],
-            FailedPercent =
-                (verdict.Fails || dead.Count == 0)
-                && !requests.Counted.Any(access => access.IsShared)
-                && verdict.Recent is { Failed: > 0, FailedShare: { } share }
-                    ? Math.Clamp((int)Math.Round(100 * share), 1, share < 1 ? 99 : 100)
-                    : null,
+            FailedPercent = verdict.Fails || dead.Count == 0 ? requests.GetFailedPercent(verdict.Recent) : null,
         };
     }
 
@@ -192,7 +187,10 @@ internal static class ClientAnswers
     public static ClientAnswer? FromMembers(HostAnalysis analysis, ImmutableArray<ClientWrites?> byMember)
     {
         var snapshot = analysis.Snapshot;
-        var known = snapshot.Members.Zip(byMember).Where(member => member.Second is not null).ToList();
+        var known = snapshot
+            .Members.Zip(byMember)
+            .Where(member => member.Second is { Obstacle: not WriteObstacle.Uncounted })
+            .ToList();
         var refused = known.Where(member => !member.Second!.CanWrite).ToList();
         if (known.Count == 0)
         {

@@ -162,15 +162,20 @@ public sealed class ClientRequests
             || (reads.Fails && DoOthersWork(access, traffic => Classify(traffic).AnsweredReads));
     }
 
-    /// <summary>The requests per second of the last minute or more, and the share that fails in the newest
-    /// reading.</summary>
+    /// <summary>Null if none of the requests has failed, or if they may be those of another cluster.</summary>
+    internal int? GetFailedPercent(RequestCount count) =>
+        count is { Failed: > 0, FailedShare: { } share } && !Counted.Any(access => access.IsShared)
+            ? Math.Clamp((int)Math.Round(100 * share), 1, share < 1 ? 99 : 100)
+            : null;
+
+    /// <summary>The requests per second of the last minute or more, and the share that currently fails.</summary>
     public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
     {
         var (perSecond, all, failed) = (0.0, 0.0, 0.0);
         foreach (var window in Measured.Select(access => access.Window))
         {
             // The readings of the services differ in length.
-            var (count, length) = window.Sum(Select, Snapshot.At, length: default, RequestCount.MinFailures);
+            var (count, length) = window.GetCurrent(Select, Snapshot.At, Snapshot.Settings.Paging.FailingShare);
             all += count.All / Math.Max(1, length.TotalSeconds);
             failed += count.Failed / Math.Max(1, length.TotalSeconds);
             var recent = window.Sum(Select, Snapshot.At, TrafficWindow.Minute, TrafficWindow.EnoughRequests);

@@ -29,7 +29,14 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
 
     /// <summary>Whether there is an obstacle that is unintended, and that no other condition reports.</summary>
     public bool IsFault =>
-        Obstacle is not (null or WriteObstacle.ReadOnly or WriteObstacle.NoQuorum or WriteObstacle.NoVolume);
+        Obstacle
+            is not (
+                null
+                or WriteObstacle.ReadOnly
+                or WriteObstacle.NoQuorum
+                or WriteObstacle.NoVolume
+                or WriteObstacle.Uncounted
+            );
 
     /// <summary>Returns null if the member does not respond, or has no disk statistics.</summary>
     internal static ClientWrites? FromMember(DiskAnalysis analysis, MemberHealth member)
@@ -79,7 +86,8 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
             { Writable: 0 } when !hasDisks && space.Idcs.Any(idc => idc.Readonly > 0) => Cannot(
                 WriteObstacle.ReadOnlyDisks
             ),
-            // A member that reports no disks was just installed, or just restored from a snapshot.
+            _ when reading.IsUncounted && allowed.CanWrite => Cannot(WriteObstacle.Uncounted),
+            // A member that reports no disks was just installed.
             _ when !hasDisks || space?.Writable is null => allowed.CanWrite ? null : allowed,
             { Writable: > 0 } => FindVolumeShortage(analysis, reading) ?? allowed,
             _ when reading.Raft.Leader == 0 => Cannot(WriteObstacle.CutOff),

@@ -51,23 +51,25 @@ public sealed record RequestVerdict
         && Recent.FailedShare < Settings.FailingShare
         && Readings.Sum(reading => reading.Seconds) >= ShortWindow;
 
-    /// <summary>This verdict by the newest reading alone. The windows keep a page steady, but are no measurement.
-    /// </summary>
+    /// <summary>This verdict without the windows, which keep a page steady, but are no measurement. The newest reading
+    /// decides whether requests fail, and <see cref="Current"/> how many.</summary>
     internal RequestVerdict Latest =>
         this with
         {
             Answer =
-                !Fails && !NewestReading.Fails(Settings.FailingShare)
-                    ? Answer
-                    : NewestReading.FailedShare switch
-                    {
-                        >= NearlyAll => ClientCan.No,
-                        var share when share < Settings.FailingShare => ClientCan.Yes,
-                        _ => ClientCan.Sometimes,
-                    },
-            Recent = NewestReading,
+                !Fails && !NewestReading.Fails(Settings.FailingShare) ? Answer
+                : NewestReading.FailedShare < Settings.FailingShare ? ClientCan.Yes
+                : Current.FailedShare >= NearlyAll ? ClientCan.No
+                : ClientCan.Sometimes,
+            Recent = Current,
             IsFresh = IsFresh || (Fails && !FailsNow && NewestReading.FailedShare < Settings.FailingShare),
         };
+
+    /// <inheritdoc cref="TrafficWindow.GetCurrent"/>
+    internal RequestCount Current { get; private init; }
+
+    /// <summary>Whether some requests have failed within half a minute, so that a good reading may be luck.</summary>
+    internal bool MayBeLucky => Fails && Current.Fails(Settings.FailingShare);
 
     /// <summary>Whether one good reading is no recovery, because failures have come back after one, or have only just
     /// dipped below the failing share.</summary>
@@ -149,8 +151,9 @@ public sealed record RequestVerdict
                 : null,
             Recent = recent,
             NewestReading = window.GetNewest(kind, now),
+            Current = window.GetCurrent(kind, now, share).Count,
             FailsNow = next.FailsNow && now - next.ReadAt < Thresholds.RequestsStaleAfter,
-            IsFresh = !fails && SumLast(TrafficWindow.Minute / 2).FailedShare < share,
+            IsFresh = !fails && SumLast(TrafficWindow.HalfMinute).FailedShare < share,
         };
 
         RequestCount SumLast(TimeSpan length) => window.Sum(kind, now, length, minRequests: 0).Count;

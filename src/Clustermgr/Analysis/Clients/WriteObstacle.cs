@@ -48,4 +48,7 @@ public enum WriteObstacle
 
     /// <summary>An operator has set a member to read_only.</summary>
     ReadOnly,
+
+    /// <summary>A member has started empty, and reports no space until it counts the disks.</summary>
+    Uncounted,
 }

@@ -17,6 +17,19 @@ internal static class ClientConditions
                 .SelectMany(pair => FindRejectionsBy(analysis, pair.First, pair.Second))
             : [FindCannotWrite(analysis)];
 
+    /// <summary>While all measured writes succeed, no client asks such a member.</summary>
+    public static IEnumerable<Condition> FindUncounted(ClientAnalysis analysis) =>
+        ConditionKind.MemberUncounted.DecideEach(
+            isKnown: true,
+            from member in analysis.Snapshot.Members.Zip(analysis.WritesByMember)
+            where member.Second?.Obstacle == WriteObstacle.Uncounted && !analysis.Requests.Writes.IsFresh
+            select new Finding(
+                new(Member: member.First.Name),
+                $"{member.First.Name} has started empty, and has not counted the disks yet.",
+                "Clients that query it cannot write."
+            )
+        );
+
     public static IEnumerable<Condition> FindCanaries(ClientAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;

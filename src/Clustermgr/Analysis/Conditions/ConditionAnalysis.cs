@@ -24,6 +24,7 @@ public sealed class ConditionAnalysis
                 .. QuorumConditions.Find(clients),
                 .. MemberConditions.Find(Raft, all.Raft),
                 .. ClientConditions.FindRejections(clients),
+                .. ClientConditions.FindUncounted(all.Clients),
                 .. ClientConditions.FindCanaries(all.Clients),
                 .. VolumeConditions.Find(all.Clients, all.Volumes),
                 .. HostConditions.Find(all.Services),

@@ -73,6 +73,7 @@ public sealed class ConditionKind
     {
         IsAlwaysExported = true,
     };
+    public static readonly ConditionKind MemberUncounted = new(Scope.Member) { HasAlert = false };
     public static readonly ConditionKind ClientRefused = new(Scope.Member, Role.Auxiliary);
     public static readonly ConditionKind CanaryCannotWrite = new(Scope.Cluster, Role.Auxiliary);
     public static readonly ConditionKind CanaryProvesNothing = new(Scope.Cluster, Role.Informational);

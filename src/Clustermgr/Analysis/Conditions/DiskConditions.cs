@@ -21,7 +21,8 @@ internal static class DiskConditions
 
     /// <summary>Whether the disks of each failed blobnode would be counted.</summary>
     public static bool AreHostsKnown(DiskAnalysis analysis) =>
-        analysis.Statistics is not null && !analysis.Services.Hosts.IsAnyUnknown(ServiceRecord.Blobnode);
+        analysis.Statistics is not (null or { IsUncounted: true, Blobnodes: null })
+        && !analysis.Services.Hosts.IsAnyUnknown(ServiceRecord.Blobnode);
 
     /// <summary>A repair can move a volume unit only to a writable disk on a live host in the same IDC, and the volume
     /// must not use that host yet. The RepairLacksHost alert also checks for progress, which proves that a host

@@ -186,6 +186,12 @@ internal static class Causes
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = Messages.FixedNoneReadOnly,
         },
+        new("member_uncounted", MemberCauses.FindUncounted, [MemberUncounted, .. OfClients])
+        {
+            Impact = Impact.ClientsSoon,
+            Obstacles = [WriteObstacle.Uncounted],
+            FixedWhen = Messages.FixedMemberCounted,
+        },
         new("hosts_return", HostCauses.FindReturningHosts, [.. OfClients, .. OfStatistics])
         {
             Impact = Impact.LessRedundancy,

@@ -68,7 +68,7 @@ public static class IncidentFinder
                 {
                     continue;
                 }
-                found.Add(Create(analysis, cause, fault, explained, failsClients ? analysis.Clients.Latest : null));
+                found.Add(Create(analysis, cause, fault, explained, failsClients ? analysis.Clients.Blamed : null));
                 left.RemoveAll(explained.Contains);
                 if (failsClients)
                 {
@@ -261,7 +261,18 @@ public static class IncidentFinder
     internal static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
         (writes?.Answer, reads?.Answer) switch
         {
-            (ClientCan.No, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanWriteOrRead),
+            (ClientCan.No, _) when writes!.FailedPercent is < 100 and var most => (
+                Impact.AllClients,
+                Messages.WritesFail(most)
+            ),
+            (not ClientCan.No, ClientCan.No) when reads!.FailedPercent is < 100 and var most => (
+                Impact.AllClients,
+                Messages.ReadsFail(most)
+            ),
+            (ClientCan.No, ClientCan.No) when reads!.FailedPercent is not < 100 => (
+                Impact.AllClients,
+                Messages.NoClientCanWriteOrRead
+            ),
             (ClientCan.No, _) => (Impact.AllClients, Messages.NoClientCanWrite),
             (_, ClientCan.No) => (Impact.AllClients, Messages.NoClientCanRead),
             _ when (writes?.FailedPercent, reads?.FailedPercent) is ({ } ofWrites, { } ofReads) => (

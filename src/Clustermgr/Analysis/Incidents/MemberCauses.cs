@@ -201,6 +201,42 @@ internal static class MemberCauses
         ];
     }
 
+    /// <summary>A restart makes a member count the disks at once. Only one member is restarted at a time, and never the
+    /// leader, whose restart would stop all changes until the next election.</summary>
+    public static IEnumerable<Fault> FindUncounted(ConditionAnalysis analysis)
+    {
+        ImmutableArray<string> names =
+        [
+            .. analysis.FindHolding(ConditionKind.MemberUncounted).Select(found => found.Subject.Member),
+        ];
+        if (names.IsEmpty)
+        {
+            return [];
+        }
+
+        var ready =
+            from peer in analysis.Raft.Peers
+            where peer is { IsLeader: false, IsHealthy: true, IneligibleReason: null, Member: not null }
+            where names.Contains(peer.Member!.Name)
+            where analysis.Raft.SafeToRestart[analysis.Snapshot.Members.IndexOf(peer.Member!)] is true
+            select peer.Member!.Name;
+        return
+        [
+            new(
+                Messages.ReportsNoSpace(string.Join(", ", names)),
+                ready.FirstOrDefault() is { } name
+                    ? [new(RemediationAction.StopMember, name), new(RemediationAction.StartMember, name)]
+                    : [RemediationStep.Wait(Messages.WaitForFirstCount)]
+            )
+            {
+                Members = names,
+                CanCause = condition =>
+                    condition.Kind == ConditionKind.MemberUncounted
+                    || analysis.Clients.Writes?.Obstacle == WriteObstacle.Uncounted,
+            },
+        ];
+    }
+
     public static IEnumerable<Fault> FindDown(ConditionAnalysis analysis) =>
         from member in analysis.Raft.Members
         where analysis.Holds(ConditionKind.MemberDown, new(Member: member.Name)) && !IsStuck(analysis, member)

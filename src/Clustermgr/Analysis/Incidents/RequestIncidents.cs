@@ -66,11 +66,15 @@ internal static class RequestIncidents
         var last = analysis.Memory.Leading is ({ FailsClients: true } past, _)
             ? past
             : IncidentFinder.CreateUnexplained(analysis);
+        var fault =
+            last.Cause == "cause_unknown" && (writes?.FailedPercent ?? reads?.FailedPercent) is not null
+                ? Messages.NoCauseFound
+                : Messages.FailuresReturn;
         var pause = new Incident(
             last.Cause,
             last.Subjects,
             impact,
-            Titles.Create(text, Messages.FailuresReturn),
+            Titles.Create(text, fault),
             [
                 last.IsRecovery
                     ? RemediationStep.Wait(Messages.WaitForClients)
@@ -81,7 +85,7 @@ internal static class RequestIncidents
             last.Since
         )
         {
-            Fault = Messages.FailuresReturn,
+            Fault = fault,
             IsCarriedOver = true,
         };
         return [.. found.Add(pause).OrderBy(incident => incident.Impact)];

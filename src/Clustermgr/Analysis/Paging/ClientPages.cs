@@ -164,7 +164,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             details = ["The access services are shared, so another cluster may be failing instead.", .. details];
         }
         var (impact, _) = IncidentFinder.DescribeImpact(Clients.Writes, Clients.Reads);
-        var (impactNow, textNow) = IncidentFinder.DescribeImpact(Clients.Latest.Writes, Clients.Latest.Reads);
+        var (impactNow, textNow) = IncidentFinder.DescribeImpact(Clients.Shown.Writes, Clients.Shown.Reads);
         var text = impactNow == Impact.None ? "Client requests have been failing" : $"{textNow}";
         var kind = impact == Impact.AllClients ? PageKind.AllClientsFail : PageKind.SomeClientsFail;
         return new(new(kind, subject), trigger, cause, needs)

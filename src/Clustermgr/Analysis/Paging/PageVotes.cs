@@ -12,6 +12,8 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
 
     private static readonly PageKey[] Kinds = [.. Enum.GetValues<PageKind>().Select(kind => new PageKey(kind))];
 
+    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
+
     /// <summary>A process that has started without a leader waits for the hold-down, as the exporters that have paged
     /// do. Otherwise a sidecar that returns with its member would end their page early.</summary>
     public DateTimeOffset? FindFirstQuorumVote() =>
@@ -71,21 +73,10 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
             .Outages.Values.Where(series =>
                 series.Count > 1 || analysis.Snapshot.At - series.UpAt < analysis.Snapshot.Settings.Paging.HoldDown
             )
-            .SelectMany(series => GetKeys(series.Process));
+            .SelectMany(series => _sidecar.GetKeys(series.Process));
 
     private bool HasCrashedSince(Page resolved) =>
         analysis.Outages.Values.Any(series =>
-            series.DownAt > resolved.GoneSince && GetKeys(series.Process).Contains(resolved.Key)
+            series.DownAt > resolved.GoneSince && _sidecar.GetKeys(series.Process).Contains(resolved.Key)
         );
-
-    private PageKey[] GetKeys(ProcessKey process)
-    {
-        var subject = new SidecarPages(analysis.Snapshot).NameOwnHost(process.Address);
-        return process.Service switch
-        {
-            ProcessKey.ProxiesOfIdc => [PageKey.ForProxies(subject), PageKey.AllProxies],
-            ProcessKey.Access => [new(PageKind.SomeClientsFail, subject), new(PageKind.AllClientsFail, subject)],
-            _ => [],
-        };
-    }
 }

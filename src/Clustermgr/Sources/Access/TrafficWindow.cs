@@ -16,6 +16,8 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
 
     public static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
+    public static readonly TimeSpan HalfMinute = Minute / 2;
+
     /// <summary>The time between two readings.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
@@ -36,6 +38,40 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
     /// <summary>The newest reading: one sample, or as many as have ten requests together.</summary>
     public RequestCount GetNewest(Func<Traffic, RequestCount> kind, DateTimeOffset now) =>
         Sum(kind, now, length: default, RequestCount.MinFailures).Count;
+
+    /// <summary>Returns the requests whose share of failures people see: those of the last minute, without the sample
+    /// in which the failures began. If nothing has succeeded for half a minute, only that time counts. The newest
+    /// reading stands alone once the failures have ended.</summary>
+    public (RequestCount Count, TimeSpan Length) GetCurrent(
+        Func<Traffic, RequestCount> kind,
+        DateTimeOffset now,
+        double share
+    )
+    {
+        var newest = Sum(kind, now, length: default, RequestCount.MinFailures);
+        if (newest.Count.All == 0 || FindRun(kind, share) is not var (first, last))
+        {
+            return newest;
+        }
+
+        var end = Samples[^1].At;
+        var inner = Samples[first..last]
+            .Skip(1)
+            .Aggregate(default(RequestCount), (sum, sample) => sum.Add(kind(sample.Traffic)));
+        // One clean reading ends a total outage. If only some requests have failed, that reading may be luck.
+        if (
+            !newest.Count.ShowsFault(share)
+            && (inner is { Failed: > 0, Succeeded: 0 } || end - Samples[last].At > HalfMinute - (Interval / 2))
+        )
+        {
+            return newest;
+        }
+        var sinceBegin = end - Samples[first].At;
+        return SumLast(HalfMinute) is { Count.Succeeded: 0 } total ? total : SumLast(Minute);
+
+        (RequestCount Count, TimeSpan Length) SumLast(TimeSpan length) =>
+            Sum(kind, end, sinceBegin < length ? sinceBegin : length, RequestCount.MinFailures);
+    }
 
     /// <summary>Returns when the current run of failing requests began and ended; null if there is none. In the first
     /// and the last sample of a run, the failures are taken to lie at its inner edge.</summary>
@@ -67,6 +103,18 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
             from,
             run.Count == 1 ? last.Sample.At : last.Sample.At - (last.Sample.Length * (1 - (last.Share / level)))
         );
+    }
+
+    /// <summary>Finds the first and the last sample of the newest failures that are less than a minute apart; null
+    /// without failures in the last minute.</summary>
+    private (int First, int Last)? FindRun(Func<Traffic, RequestCount> kind, double share)
+    {
+        (int First, int Last)? run = null;
+        for (var i = Samples.Length - 1; i >= 0 && Samples[run?.First ?? ^1].At - Samples[i].At < Minute; i--)
+        {
+            run = kind(Samples[i].Traffic).ShowsFault(share) ? (i, run?.Last ?? i) : run;
+        }
+        return run;
     }
 
     /// <summary>Sums the newest samples, until they cover both a length of time and a number of requests.</summary>

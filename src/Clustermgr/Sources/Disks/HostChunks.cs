@@ -43,6 +43,17 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>The hosts whose free chunks are below a tenth of the median, fullest first.</summary>
     public ImmutableArray<HostSpace> Sparse { get; private init; } = [];
 
+    /// <summary>Returns the disks that are read-only, but not being dropped, by id.</summary>
+    public IEnumerable<(HostSpace Host, DiskChunks Disk)> FindReadOnly(DiskRecords abnormal)
+    {
+        var ids = ReadOnlyDisks.Except(abnormal.All.Select(record => record.Disk.Id));
+        return from host in ids.IsEmpty ? [] : Hosts.Values
+            from disk in host.Listed
+            where ids.Contains(disk.Id)
+            orderby disk.Id
+            select (host, disk);
+    }
+
     public HostChunks Add(DiskBatch batch, DateTimeOffset at)
     {
         var hosts = Hosts.ToBuilder();

@@ -19,6 +19,10 @@ public sealed record StatReading
     /// <summary>The shard_node_space_stat section; null in versions without shardnodes.</summary>
     public SpaceReading? Shardnodes { get; init; }
 
+    /// <summary>Whether the member has not counted the cluster's disks yet. A member counts at its start and every five
+    /// minutes, so one that has started empty reports zeros until then. Both space sections are null instead.</summary>
+    public bool IsUncounted { get; init; }
+
     public VolumeReading? Volumes { get; init; }
 
     public ImmutableArray<SchemaFinding> SchemaFindings { get; init; } = [];

@@ -35,7 +35,7 @@ public static class StatUpdates
         var hasUpChanged = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
         var now = (
             answer.Value is { } own
-                ? ApplyAnswer(member, own, answer.At - answer.Took)
+                ? ApplyAnswer(member, DropUncountedSpace(before, own), answer.At - answer.Took)
                 : ApplyFailure(member, before.Settings)
         ) with
         {
@@ -89,6 +89,18 @@ public static class StatUpdates
             : next;
     }
 
+    /// <summary>Volumes, or the leader's statistics, prove that a cluster has disks.</summary>
+    private static StatReading DropUncountedSpace(ClusterSnapshot snapshot, StatReading reading) =>
+        reading.Blobnodes is { Disks: 0, Total: 0, Writable: 0 }
+        && (reading.Volumes?.Total > 0 || snapshot.RecentStatistics?.Blobnodes?.Writable > 0)
+            ? reading with
+            {
+                Blobnodes = null,
+                Shardnodes = null,
+                IsUncounted = true,
+            }
+            : reading;
+
     private static MemberRecord ApplyAnswer(MemberRecord member, StatReading reading, DateTimeOffset requestedAt)
     {
         var leader = reading.Raft.Leader;
@@ -132,7 +144,19 @@ public static class StatUpdates
         // After a long time without a leader, the recorded inactivity of peers is outdated.
         var isContinued =
             snapshot.LastVoters is not null && at - snapshot.LastStatisticsAt < Thresholds.ElectionEndsWithin;
-        snapshot = snapshot with { LastStatistics = leader, LastStatisticsAt = at };
+        // Until a new leader has counted, the previous counts let the analysis go on finding failed disks and hosts.
+        var previous = snapshot.LastStatistics;
+        snapshot = snapshot with
+        {
+            LastStatistics = leader.IsUncounted
+                ? leader with
+                {
+                    Blobnodes = previous?.Blobnodes,
+                    Shardnodes = previous?.Shardnodes,
+                }
+                : leader,
+            LastStatisticsAt = at,
+        };
         if (leader.Raft.Peers.IsEmpty)
         {
             return snapshot;

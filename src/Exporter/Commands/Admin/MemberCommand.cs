@@ -108,7 +108,12 @@ internal static class MemberCommand
         var role = member.Learner ? "learner" : "voter";
         return new Plan
         {
-            Facts = [$"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}"],
+            Facts =
+            [
+                $"{analysis.Snapshot.Cluster}: {PeerLookup.Summarize(analysis)}",
+                $"a member that starts empty reports no space for five minutes: if access services reach {member.NodeHost} "
+                    + "meanwhile, their writes fail intermittently",
+            ],
             Writes = [WriteRequest.MemberAdd(member)],
             Guards = MemberGuards.Add(analysis, member, raftHostStatus: statuses[0], nodeHostStatus: statuses[1]),
             Verify = async (view, ct) =>
@@ -120,10 +125,10 @@ internal static class MemberCommand
                     )
                     : new Observation(false, $"the leader does not list node {member.Id}"),
             NextStep =
-                $"next: start its process with nodeId {member.Id}, empty metadata directories "
-                + "(db_path, raft_wal_dir) and a "
-                + "raft_node_config.members of exactly the present members, itself included; watch its lag with member "
-                + "list; and add it to the exporter's configuration",
+                $"next: start its process with nodeId {member.Id}, empty metadata directories (db_path, raft_wal_dir), "
+                + "a raft_node_config.members of exactly the present members, itself included, and an unused port in "
+                + "bind_addr, so that no client reaches it; when member list shows that it has caught up, restore "
+                + "bind_addr, restart it, and add it to the exporter's configuration",
             FollowUpCommand = "member list",
         };
     }

@@ -182,6 +182,14 @@ internal sealed class ScrapeChecks(
             "set scrape_interval: 15s for the job"
         );
 
+    /// <summary>The exporter's own series have no label cluster, so one that arrives with it got it on the way. If the
+    /// series of a cluster have the same value, that label has replaced the cluster's name.</summary>
+    private async Task<string?> FindReplacedNameAsync()
+    {
+        const string Query = """clustermgr_exporter_build_info{cluster!=""} and on (cluster, instance) clustermgr_up""";
+        return (await store.QueryAsync(Query, ct) ?? []).Select(series => $"{series["cluster"]}").FirstOrDefault();
+    }
+
     /// <param name="hasTargets">Whether this server scrapes the exporter itself.</param>
     private async Task<Check> CheckLabelsAsync(bool hasTargets)
     {
@@ -210,6 +218,14 @@ internal sealed class ScrapeChecks(
             .Clusters.Select(cluster => cluster.Name)
             .Except(intact.Select(series => $"{series["cluster"]}"))
             .ToList();
+        if (missing.Count > 0 && await FindReplacedNameAsync() is { } replaced)
+        {
+            return Check.Fail(
+                Link,
+                $"a label cluster=\"{replaced}\" replaces the name {Check.List(missing)}, as an external label does in Thanos",
+                "rename the label cluster in external_labels of that Prometheus, for example to prometheus_cluster"
+            );
+        }
         if (missing.Count > 0)
         {
             return Check.Fail(

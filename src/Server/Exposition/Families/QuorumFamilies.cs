@@ -44,10 +44,10 @@ internal static class QuorumFamilies
         ),
         PerCluster(
             "clustermgr_cluster_quorum_margin",
-            "Fault tolerance: how many more voters can fail before the quorum is lost. Take the maximum of all "
-                + "sidecars, because a partitioned sidecar reports a negative value.",
+            "Fault tolerance: how many more voters can fail before quorum is lost. Take the maximum of all sidecars.",
             "A voter counts as failed if it is unresponsive or partitioned. A negative value means that the quorum is "
-                + "lost. Absent until a leader has listed the voters, and while no member answers.",
+                + "lost, or that this sidecar is partitioned. Absent until a leader has listed the voters, and while "
+                + "no member answers.",
             analysis => analysis.Polled.Raft.QuorumMargin
         ),
         PerCluster(
@@ -76,8 +76,8 @@ internal static class QuorumFamilies
             "member",
             "1 if this member tells access services that the cluster is writable, 0 if not.",
             "If the value is 0, clustermgr_client_write_obstacle_info has the reason. Writable means that read_only "
-                + "is false and writable_space is above 0. Absent while the member does not answer or reports no "
-                + "disk.",
+                + "is false and writable_space is above 0. Absent while the member does not answer, and in a "
+                + "cluster without disks.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) => lines.Add(memberWrites.Second?.CanWrite, memberWrites.First.Name)
         ),
@@ -107,8 +107,8 @@ internal static class QuorumFamilies
                 + "members), `removed` (the leader does not list it), `hosts` (an IDC has fewer live hosts than a "
                 + "volume needs), `space` (the disks are full), read_only_disks (all disks are read-only), "
                 + "`volumes` (no volume can be allocated, and disks have expired), no_volume (all volumes are "
-                + "locked, or none exists), or read_only. Each IDC that lacks hosts or disks has its own series. "
-                + "Absent while clients can write.",
+                + "locked, or none exists), `uncounted` (the member has started empty), or read_only. Each IDC that "
+                + "lacks hosts or disks has its own series. Absent while clients can write.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) =>
             {

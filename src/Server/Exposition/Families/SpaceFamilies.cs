@@ -126,7 +126,7 @@ internal static class SpaceFamilies
     ];
 
     private const string CanBeOld = "Can be five minutes old.";
-    private const string Absent = "Absent while no member answers as leader.";
+    private const string Absent = "Absent until a leader answers that has counted the disks.";
 
     private static FamilyRenderer<ClusterAnalysis> Space(
         string name,

@@ -54,7 +54,15 @@ internal static class DiskTables
             ? Tag.Keyed("progress", Table.Render(UiMessages.DisksToRepairOrDrop, table))
             : null;
 
-    public static Markup NotNormal(ClusterSnapshot snapshot)
+    public static Markup? ReadOnly(ClusterSnapshot snapshot) =>
+        snapshot.ReadOnlyDisks.Count() is > 0 and var count
+            ? Tag.Keyed(
+                "read-only",
+                Table.Render(UiMessages.ReadOnlyDisks(HtmlText.Count<int>(count)), DiskReports.ReadOnly(snapshot))
+            )
+            : null;
+
+    public static Markup? NotNormal(ClusterSnapshot snapshot)
     {
         var disks = snapshot.Disks;
         if (snapshot.ToWallClock(disks.ReadAt) is not { } read)
@@ -63,7 +71,9 @@ internal static class DiskTables
         }
         if (disks.Disks.IsEmpty)
         {
-            return HtmlText.Note(UiMessages.AllDisksNormal(TimeText.Ago(read)), "list");
+            return snapshot.ReadOnlyDisks.Any()
+                ? null
+                : HtmlText.Note(UiMessages.AllDisksNormal(TimeText.Ago(read)), "list");
         }
         var caption = disks.Truncated
             ? UiMessages.FirstDisks(HtmlText.Count(disks.Disks.Length))

@@ -23,6 +23,16 @@ internal static class DiskReports
             .Add(UiMessages.Rack, record => ReportCell.From(record.Disk.Rack), dropOrder: 2)
             .Build("disks that are not normal", key: record => $"{record.Disk.Id} {record.State.Name}");
 
+    public static ReportTable ReadOnly(ClusterSnapshot snapshot) =>
+        new TableBuilder<(HostSpace Host, DiskChunks Disk)>(snapshot.ReadOnlyDisks.Take(Thresholds.MaxDiskRows))
+            .Add(UiMessages.Disk, row => ReportCell.Id(row.Disk.Id))
+            .Add(UiMessages.State, _ => ReportCell.State("read-only"))
+            .Add(UiMessages.Host, row => ReportCell.FromAddress(row.Host.Host))
+            .Add(UiMessages.Path, row => ReportCell.From(row.Disk.Path))
+            .Add("IDC", row => ReportCell.From(row.Host.Idc), dropOrder: 1)
+            .Add(UiMessages.Rack, row => ReportCell.From(row.Host.Rack), dropOrder: 2)
+            .Build("read-only disks");
+
     private static ReportCell State(Message state, bool isBroken) =>
         isBroken ? new($"{state}") { Html = Tag.Span("bad", state) } : ReportCell.From(state);
 

@@ -61,6 +61,7 @@ internal static class StatusDocument
                 DiskReports.Unhealthy(analysis.Storage),
                 DiskReports.Progress(analysis).ForTerminal(),
                 DiskReports.NotNormal(snapshot).ForTerminal(),
+                DiskReports.ReadOnly(snapshot),
                 StorageGrids.Space(leader),
                 StorageGrids.Volumes(leader),
                 DiskReports.Volumes(snapshot.VolumeScan),

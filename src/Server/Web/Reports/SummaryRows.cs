@@ -68,6 +68,10 @@ internal static class SummaryRows
             {
                 yield return ("note", "lag, disks by IDC, space and volumes need a leader, and none answers");
             }
+            if (analysis.Raft.Leader is { Reading.IsUncounted: true })
+            {
+                yield return ("note", "disks by IDC and space are unknown until the leader has counted the disks");
+            }
         }
         foreach (var note in notes)
         {
@@ -123,7 +127,8 @@ internal static class SummaryRows
                 .Storage.Health.Unhealthy.CountBy(disk => disk.Health)
                 .Select(same => $"{same.Value} {LabelNames.ToLabel(same.Key)}; ")
         );
-        return $"{unhealthy}{silent}{disks.All.Length}{more} not normal{AppendList(": ", states)}"
+        var readOnly = analysis.Snapshot.ReadOnlyDisks.Count() is > 0 and var closed ? $"{closed} read-only; " : "";
+        return $"{unhealthy}{silent}{readOnly}{disks.All.Length}{more} not normal{AppendList(": ", states)}"
             + AppendList("; not read: ", unread);
     }
 

@@ -229,6 +229,13 @@ internal static class IncidentSteps
             case ["lack", var id, var volumes]:
                 cluster.UpdateMember(Integer(id), member => member.MissingVolumes = (int)Integer(volumes));
                 break;
+            case ["unasked", var id]:
+                cluster.UpdateMember(Integer(id), member => member.IsKnownToClients = false);
+                break;
+            case ["requests"]:
+                // Otherwise one member's answer decides all requests between two readings.
+                cluster.SendClientRequests();
+                break;
             case ["create", "volume"]:
                 cluster.Update(() =>
                     cluster.State.Raft.ServingLeader is null || cluster.State.TryCreateVolume(_ => false)
