@@ -62,7 +62,12 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
             from second in PairedFault.All.Keys
             where !AreExclusive(first, past, second)
             select (first, past, second),
-            [("proxy", Twice6, "writes"), ("access", Stays, "writes"), ("hung member", Stays, "idc")]
+            [
+                ("proxy", Twice6, "writes"),
+                ("access", Stays, "writes"),
+                ("proxy", Stays, "writes"),
+                ("hung member", Stays, "idc"),
+            ]
         );
 
     public static TheoryData<string, string, string> Activities =>
@@ -101,11 +106,10 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
     private static string? FindExcuse(string first, string past, string second, Loss loss) =>
         (first, past, second, loss.Kind) switch
         {
-            (_, Twice2 or Twice6, _, LossKind.Late) when loss.IsFirstTime && HaveOnePage(first, second) =>
-                "The subject fails for the third time within minutes, so its page is still open.",
-            ("hung member" or "partitioned member", "ended", _, LossKind.Late)
-                when loss.IsFirstTime && HaveOnePage(first, second) =>
-                "The member's page is still open, because clients fail until each member has recounted its disks.",
+            (_, Twice2 or Twice6, _, LossKind.Late) when HaveOnePage(first, second) =>
+                "The subject keeps failing, so its page is still open.",
+            (_, "ended", _, LossKind.Late) when loss.IsFirstTime && HaveOnePage(first, second) =>
+                "The subject fails again before its page has resolved.",
             (
                 "quorum"
                     or "hung member"
@@ -116,7 +120,16 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
                 "writes",
                 LossKind.Late
             ) => "The first fault holds, has paged, and can fail all writes.",
-            ("quorum" or "hung member" or "idc" or "hung disk", Returns, "writes", LossKind.Late)
+            (
+                "quorum"
+                    or "hung member"
+                    or "partitioned member"
+                    or "idc"
+                    or "hung disk",
+                Returns,
+                "writes",
+                LossKind.Late
+            )
             or (RestartingBlobnode, _, "writes", LossKind.Late) when loss.After <= Returning + 130 =>
                 "The first fault can fail all writes, and holds for a while.",
             (
@@ -129,6 +142,8 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
                 LossKind.Late
             ) when loss is { IsFirstTime: true, After: <= 290 } =>
                 "The first fault still fails writes, until each member has recounted its disks.",
+            ("quorum", Returns, "writes", LossKind.Late) when !loss.IsFirstTime =>
+                "The lost quorum has failed all writes again and again, so their page is still open.",
             ("quorum", Stays, "repair off" or "metadata", LossKind.Late) =>
                 "Without a quorum, no switch can change, and there is no leader to compare a member with.",
             ("quorum", Stays, "idc" or "other idc" or "scheduler", LossKind.Late) when !loss.IsFirstTime =>

@@ -119,6 +119,8 @@ internal sealed class WatchedFault
             .. from condition in alone[^1].Diagnosis.FindHolding(_fault.Condition)
             where alone.TrueForAll(one => one.Diagnosis.GetState(condition) == ConditionState.Yes)
             where beside.Diagnosis.CanDecide && beside.Diagnosis.GetState(condition) is (ConditionState.No or null)
+            // Members are compared with the leader. If the faulty member leads, the others are the ones that differ.
+            where condition.Kind != ConditionKind.MemberDiffers || !beside.Diagnosis.Holds(condition.Kind)
             select $"{condition.Kind.Name} says no",
             .. from guard in GetGuards(alone[^1], beside)
             where guard.Allows(beside) && !alone.Exists(guard.Allows)
