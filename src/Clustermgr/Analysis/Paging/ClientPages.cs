@@ -69,8 +69,10 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         var open = before.Open.Select(page => page.Key).Where(key => key.IsAboutImpact).ToList();
         foreach (var sign in signs)
         {
-            // The open pages take the new title. Only a worse impact opens another one.
-            foreach (var key in open)
+            // The open pages take the new title. Only a worse impact opens another one. If this impact has a page of
+            // its own, that about all clients may resolve, so that it can notify again.
+            var hasOwnPage = open.Contains(sign.Key) && sign.Key.Kind == PageKind.SomeClientsFail;
+            foreach (var key in open.Where(key => !(hasOwnPage && key.Kind == PageKind.AllClientsFail)))
             {
                 yield return sign with
                 {
