@@ -205,11 +205,14 @@ internal sealed class DashboardRun(DashboardIncident incident, DashboardLayout l
     {
         var firing = alerts.Of("prod").Firings.Where(alert => alert.From <= at && at <= alert.To).ToList();
         var pages = firing.Intersect(alerts.Pages).Count();
+        // The graph shows the worst value of a step, which can begin with the previous scrape.
+        var drawn = shown(AlertGraph).Sum(row => row.Value);
+        var firedBefore = alerts.Of("prod").Firings.Count(alert => alert.From <= at && at - Scrape <= alert.To);
         (string Query, double Shown, int True)[] counts =
         [
             (PageCount, shown(PageCount).Single().Value, pages),
             (TicketCount, shown(TicketCount).Single().Value, firing.Count - pages),
-            (AlertGraph, shown(AlertGraph).Sum(row => row.Value), firing.Count),
+            (AlertGraph, drawn, drawn == firedBefore ? Math.Max(firedBefore, firing.Count) : firing.Count),
             (AlertTable, shown(AlertTable).Count(row => row.Labels.ContainsKey("alertname")), firing.Count),
         ];
         foreach (var count in counts.Where(count => count.Shown != count.True))

@@ -50,6 +50,10 @@ public sealed class TrueDashboardTests
                 incident.Name == "proxies-die" ? [DashboardLayout.StoppedSidecar] : [DashboardLayout.Sidecars],
                 Enum.GetValues<DashboardLayout>()
             )
+            // No sidecar is left that can reach member 1, so nothing reports these faults.
+            where
+                layout is not (DashboardLayout.StoppedSidecar or DashboardLayout.MissingSidecar)
+                || incident.Name is not ("leader-cut-off" or "hosts-of-members-lost")
             where Regex.IsMatch($"{incident.Name} {layout}", Environment.GetEnvironmentVariable("INCIDENT") ?? "")
             select (incident.Name, $"{layout}"),
         ];
