@@ -157,6 +157,19 @@ describe("rendered manifests", () => {
     assert.ok(fromChart.includes("TCP 8899") && fromChart.includes("TCP 8889"));
   });
 
+  for (const [given, probe, scrape] of [
+    [{ extraArgs: ["--web.route-prefix=/"] }, "/-/ready", "/metrics"],
+    [{ extraArgs: ["--web.route-prefix", "/in/", "--web.telemetry-path=/m"] }, "/in/-/ready", "/in/m"],
+    [{ extraEnv: [{ name: "CLUSTERMGR_EXPORTER_WEB_ROUTE_PREFIX", value: "/env" }] }, "/env/-/ready", "/env/metrics"],
+    [{ extraArgs: ["--web.external-url=https://example.com/other"] }, "/other/-/ready", "/other/metrics"],
+  ]) {
+    test(`probes and scrapes follow ${JSON.stringify(given)}`, () => {
+      const objects = render({ externalUrl: "https://example.com/clustermgr/", serviceMonitor: { enabled: true } }, given);
+      assert.equal(workloads(objects)[0].spec.template.spec.containers[0].readinessProbe.httpGet.path, probe);
+      assert.equal(ofKind(objects, "ServiceMonitor")[0].spec.endpoints[0].path, scrape);
+    });
+  }
+
   test("the usual values of a chart have their effect", () => {
     const objects = render(example("production"), {
       image: { registry: "mirror.example.com", repository: "exporter", tag: 20261229 },

@@ -57,9 +57,34 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- $account.name | default ($account.create | ternary (include "clustermgr-exporter.fullname" .) "default") }}
 {{- end }}
 
-{{/* The exporter serves all its pages, including metrics and health checks, below the path of its external URL. */}}
+{{/* The value that extraArgs, or else extraEnv, gives to a flag. Arguments: the root context, the flag's name, and
+     optionally the chart's own value, which overrides a variable. */}}
+{{- define "clustermgr-exporter.extraFlag" -}}
+{{- $values := (first .).Values }}
+{{- $name := index . 1 }}
+{{- $value := "" }}
+{{- range $values.extraEnv }}
+  {{- if eq .name (print "CLUSTERMGR_EXPORTER_" (regexReplaceAll "[.-]" $name "_" | upper)) }}{{ $value = .value | default "" }}{{ end }}
+{{- end }}
+{{- $value = rest . | rest | join "" | default $value }}
+{{- $previous := "" }}
+{{- range $values.extraArgs }}
+  {{- if hasPrefix (printf "--%s=" $name) . }}{{ $value = trimPrefix (printf "--%s=" $name) . }}{{ end }}
+  {{- if eq $previous (print "--" $name) }}{{ $value = . }}{{ end }}
+  {{- $previous = . }}
+{{- end }}
+{{- $value }}
+{{- end }}
+
+{{/* The path under which browsers reach the exporter. */}}
+{{- define "clustermgr-exporter.externalPath" -}}
+{{- $url := include "clustermgr-exporter.extraFlag" (list . "web.external-url" (include "clustermgr-exporter.externalUrl" .)) }}
+{{- (urlParse $url).path | trimSuffix "/" }}
+{{- end }}
+
+{{/* The exporter serves all its pages, including metrics and health checks, below this path. */}}
 {{- define "clustermgr-exporter.pathPrefix" -}}
-{{ (include "clustermgr-exporter.externalUrl" . | urlParse).path | trimSuffix "/" }}
+{{- include "clustermgr-exporter.extraFlag" (list . "web.route-prefix") | default (include "clustermgr-exporter.externalPath" .) | trimSuffix "/" }}
 {{- end }}
 
 {{/* Not empty if the exporter must be configured as before 1.7.0: such an image refuses to start with the block rules. */}}

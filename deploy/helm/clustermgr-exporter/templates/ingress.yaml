@@ -20,7 +20,7 @@ spec:
     - host: {{ quote . }}
       http:
         paths:
-          - path: {{ include "clustermgr-exporter.pathPrefix" $ | default "/" | quote }}
+          - path: {{ include "clustermgr-exporter.externalPath" $ | default "/" | quote }}
             pathType: Prefix
             backend:
               service:

@@ -16,7 +16,7 @@ spec:
       app.kubernetes.io/component: metrics
   endpoints:
     - port: http
-      path: {{ include "clustermgr-exporter.pathPrefix" . }}/metrics
+      path: {{ include "clustermgr-exporter.pathPrefix" . }}{{ include "clustermgr-exporter.extraFlag" (list . "web.telemetry-path") | default "/metrics" }}
       honorLabels: {{ $monitor.honorLabels }}
       {{- range $key, $value := omit $monitor "enabled" "labels" "honorLabels" }}
       {{- if $value }}{{ toYaml (dict $key $value) | nindent 6 }}{{ end }}
