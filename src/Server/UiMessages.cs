@@ -300,7 +300,6 @@ internal static class UiMessages
     public static Message LeaderWhenLoaded(string leader) => Of($"Its leader was {leader} when this page was loaded.");
 
     public static Message ReplaceLeader => Of($"Replace LEADER yourself: no leader is known.");
-    public static Message ReplaceLeaderBehindProxy => Of($"Replace LEADER yourself: its URL has https or a path.");
 
     public static Message CommandsAreFor(string cluster, string members) =>
         Of($"The commands below are for cluster {cluster}, with the members {members}.");

@@ -97,10 +97,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                     code.Groups["open"].Value
                     + WebUtility.HtmlEncode(filler.Fill(WebUtility.HtmlDecode(code.Groups["text"].Value)))
             );
-        var ofLeader =
-            filler.Leader is { } leader ? UiMessages.LeaderWhenLoaded(leader)
-            : status.Analysis.Raft.Leader is null ? UiMessages.ReplaceLeader
-            : UiMessages.ReplaceLeaderBehindProxy;
+        var ofLeader = filler.Leader is { } leader ? UiMessages.LeaderWhenLoaded(leader) : UiMessages.ReplaceLeader;
         return Markup.Join([
             .. status.Incidents.Select(incident => IncidentView.RenderAlone(status, incident)),
             Tag.Paragraph("quiet", UiMessages.CommandsAreFor(cluster.Name, members), " ", ofLeader),

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Documents;
@@ -14,30 +15,37 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     /// <summary>The flag with which runbook commands select a cluster.</summary>
     private const string Source = "--cluster=NAME";
 
+    /// <summary>Each of these replaces its placeholder together with the http:// before it.</summary>
+    private readonly Dictionary<string, string?> _urls = new(StringComparer.Ordinal)
+    {
+        ["MEMBER"] =
+            FindUrl(member, cluster.Members)
+            ?? FindUrl(analysis.Snapshot.Members.FirstOrDefault(polled => polled.Up)?.Name, cluster.Members)
+            ?? FindUrl(cluster.Members[0].Name, cluster.Members),
+        ["SILENT"] =
+            FindUrl(member, cluster.Members)
+            ?? FindUrl(analysis.Snapshot.Members.FirstOrDefault(polled => !polled.Up)?.Name, cluster.Members),
+        ["LEADER"] = FindUrl(analysis.Raft.DescribeLeader()?.Member, cluster.Members),
+        ["SCHEDULER"] = FindUrl(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),
+    };
+
     private readonly Dictionary<string, string?> _placeholders = new(StringComparer.Ordinal)
     {
         ["NAME"] = cluster.Name,
-        ["MEMBER"] =
-            FindAddress(member, cluster.Members)
-            ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(polled => polled.Up)?.Name, cluster.Members)
-            ?? FindAddress(cluster.Members[0].Name, cluster.Members),
-        ["SILENT"] =
-            FindAddress(member, cluster.Members)
-            ?? FindAddress(analysis.Snapshot.Members.FirstOrDefault(polled => !polled.Up)?.Name, cluster.Members),
-        ["LEADER"] = FindAddress(analysis.Raft.DescribeLeader()?.Member, cluster.Members),
-        ["SCHEDULER"] = FindAddress(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),
         // The following placeholders are filled in only if there is exactly one candidate.
         ["DISK"] = GetOnly(
             analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
         ),
-        ["BLOBNODE"] = GetOnly(
-            analysis
-                .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
-                .Select(host => RemovalImpact.NormalizeHost(host.Url))
-        )
-            is { } unavailable
-            ? FindAddress(unavailable, [])
-            : null,
+        ["BLOBNODE"] =
+            GetOnly(
+                analysis
+                    .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
+                    .Select(host => RemovalImpact.NormalizeHost(host.Url))
+            )
+                is { } unavailable
+            && HostAndPort().IsMatch(unavailable)
+                ? ShellText.Quote(unavailable)
+                : null,
         ["KEY"] = GetOnly(
             TaskSwitches
                 .GetPresent(analysis.Snapshot)
@@ -51,54 +59,59 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     /// <summary>Whether the cluster name is safe to use unquoted in a shell and in PromQL.</summary>
     public bool IsPlain => PlainName().IsMatch(cluster.Name);
 
-    /// <summary>The leader's host:port; null if it is unknown, or its URL uses HTTPS or has a path.</summary>
-    public string? Leader => _placeholders["LEADER"];
+    /// <summary>The leader's address; null if it is unknown.</summary>
+    public string? Leader => _urls["LEADER"]?.Split("//", 2)[1];
 
     /// <param name="commands">The commands as plain text, not HTML.</param>
     public string Fill(string commands)
     {
         var call = CommandText.AddInvocation(commands);
-        return Placeholder()
-            .Replace(
-                cluster.CommandFlags.Length > 0
-                    ? call.Replace(Source, cluster.CommandFlags, StringComparison.Ordinal)
-                    : call,
-                word => _placeholders[word.Value] ?? word.Value
-            );
+        call =
+            cluster.CommandFlags.Length > 0
+                ? call.Replace(Source, cluster.CommandFlags, StringComparison.Ordinal)
+                : call;
+        return UrlPlaceholder()
+            .Replace(Placeholder().Replace(call, word => _placeholders[word.Value] ?? word.Value), FillUrl);
     }
+
+    /// <summary>Quotes the URL if necessary: a shell reads the brackets of an IPv6 address as a pattern.</summary>
+    private string FillUrl(Match found) =>
+        _urls[found.Groups["name"].Value] is not { } url ? found.Value
+        : found.Groups["quote"].Success ? $"'{url}{found.Groups["path"]}"
+        : ShellText.Quote($"{url}{found.Groups["path"]}");
 
     private static string? GetOnly(IEnumerable<string> candidates) =>
         candidates.Take(2).ToList() is [var only] ? only : null;
 
-    /// <summary>Returns the host:port of a member, or null if a plain http://host:port URL would not reach
-    /// it.</summary>
+    /// <summary>Returns the URL of a member without a final slash; null if the name is no address.</summary>
     /// <param name="name">The member's configured name, or its address as reported by a follower.</param>
-    private static string? FindAddress(string? name, ImmutableArray<MemberConfig> members)
+    private static string? FindUrl(string? name, ImmutableArray<MemberConfig> members)
     {
-        if (string.IsNullOrEmpty(name))
+        if (members.FirstOrDefault(configured => configured.Name == name) is not { Url: var url })
         {
-            return null;
+            return HostAndPort().IsMatch(name ?? "") ? $"http://{name}" : null;
         }
-        var address = members.FirstOrDefault(configured => configured.Name == name) is { Url: var url }
-            ? url is { Scheme: "http", AbsolutePath: "/" }
-                ? url.Authority
-                : ""
-            : name;
-        return HostAndPort().IsMatch(address) ? address : null;
+        // Only IdnHost keeps the zone of an IPv6 address.
+        var host =
+            url.HostNameType == UriHostNameType.IPv6
+                ? $"[{url.IdnHost.Replace("%", "%25", StringComparison.Ordinal)}]"
+                : url.IdnHost;
+        var path = url.AbsolutePath.TrimEnd('/').Replace("'", "%27", StringComparison.Ordinal);
+        return $"{url.Scheme}://{host}:{url.Port}{path}";
     }
 
     /// <summary>Matches a name without characters that are special in a shell, in PromQL or in HTML.</summary>
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._:-]*\z")]
     private static partial Regex PlainName();
 
-    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9.-]*:[0-9]{1,5}\z")]
+    [GeneratedRegex(@"^(?:[A-Za-z0-9_][A-Za-z0-9._-]*|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}\z")]
     private static partial Regex HostAndPort();
+
+    [GeneratedRegex(@"(?<quote>')?http://(?<name>MEMBER|SILENT|LEADER|SCHEDULER)\b(?<path>[\w/]*)")]
+    private static partial Regex UrlPlaceholder();
 
     /// <summary>Matches the placeholders to fill in. DISK and KEY stay in commands that modify the cluster, so that the
     /// operator chooses them deliberately.</summary>
-    [GeneratedRegex(
-        """\b(?:NAME|MEMBER|SILENT|LEADER|SCHEDULER|(?<=--host=)BLOBNODE"""
-            + """|(?<!":"?|broken |drop |on |off )(?:DISK|KEY))\b"""
-    )]
+    [GeneratedRegex("""\b(?:NAME|(?<=--host=)BLOBNODE""" + """|(?<!":"?|broken |drop |on |off )(?:DISK|KEY))\b""")]
     private static partial Regex Placeholder();
 }

@@ -89,11 +89,10 @@ public sealed class DocumentPageTests
         Assert.Matches(@"<pre[^>]*><code[^>]*>[^<]*\bPEER\b", page); // a placeholder that cannot be known stays
     }
 
-    /// <summary>Commands need the leader's address, not its configured name. They work only with members that use plain
-    /// HTTP.</summary>
+    /// <summary>Commands need the leader's address, not its configured name.</summary>
     [Theory]
     [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader was a:7777")]
-    [InlineData("https://a:7777", "http://LEADER/member/remove", "Replace LEADER yourself")]
+    [InlineData("https://a:7777", "https://a:7777/member/remove", "Its leader was a:7777")]
     public async Task RunbookCommandsUseTheLeadersAddressAndNotItsName(string url, string command, string said)
     {
         var polled = new PollingFixture

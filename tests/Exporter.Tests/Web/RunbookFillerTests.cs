@@ -26,4 +26,18 @@ public sealed class RunbookFillerTests
 
         Assert.Equal(expected, filler.Fill(command));
     }
+
+    [Theory]
+    [InlineData("http://[fd00::1]:9998", "'http://[fd00::1]:9998/stat' 'http://[fd00::1]:9998/list?a=1'")]
+    [InlineData("http://[fe80::1%eth0]:80", "'http://[fe80::1%25eth0]:80/stat' 'http://[fe80::1%25eth0]:80/list?a=1'")]
+    [InlineData("http://cm_1:9998", "http://cm_1:9998/stat 'http://cm_1:9998/list?a=1'")]
+    [InlineData("https://a:443/it's;b/", "'https://a:443/it%27s;b/stat' 'https://a:443/it%27s;b/list?a=1'")]
+    public void EveryAddressIsFilledInAndIsOneWordForTheShell(string url, string expected)
+    {
+        var cluster = PollingFixture.Cluster("prod", "a") with { Members = [new("first", new(url))] };
+
+        var filler = new RunbookFiller(ClusterAnalysis.FromSnapshot(Samples.Snapshot("prod")), cluster, "first");
+
+        Assert.Equal(expected, filler.Fill("http://MEMBER/stat 'http://MEMBER/list?a=1'"));
+    }
 }
