@@ -58,7 +58,7 @@ internal sealed class RulesOutput
                     );
                 session.WriteError($"the replaced rules are in {copy}; compare the two files, and delete it");
             }
-            AtomicFile.Write(_path, Encoding.UTF8.GetBytes(signed));
+            Save(Encoding.UTF8.GetBytes(signed));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -68,6 +68,26 @@ internal sealed class RulesOutput
         }
         session.WriteError($"written to {_path}");
         return ExitCodes.Done;
+    }
+
+    /// <summary>Overwrites an existing file in place. A replaced file would lose its owner and mode, and a container
+    /// that mounts it would keep the old content.</summary>
+    private void Save(byte[] content)
+    {
+        if (!File.Exists(_path) || AtomicFile.IsDevice(_path))
+        {
+            AtomicFile.Write(_path, content);
+            return;
+        }
+        using var file = new FileStream(_path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        // Grow the file with empty lines first, so that a full disk leaves the old rules valid.
+        var growth = Math.Max(0, content.Length - file.Seek(0, SeekOrigin.End));
+        file.Write([.. Enumerable.Repeat((byte)'\n', (int)growth)]);
+        file.Flush(flushToDisk: true);
+        file.Position = 0;
+        file.Write(content);
+        file.SetLength(content.Length);
+        file.Flush(flushToDisk: true);
     }
 
     /// <summary>Returns the path of the copy, or null if it cannot be written.</summary>

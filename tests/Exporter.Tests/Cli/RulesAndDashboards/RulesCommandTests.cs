@@ -96,6 +96,22 @@ public sealed class RulesCommandTests
         Assert.Equal([link, file], Directory.GetFileSystemEntries(folder.Path).Order());
     }
 
+    /// <summary>An open file stands for a container's mount: both refer to the file, and not to its name.</summary>
+    [Theory, InlineData(0), InlineData(1 << 18)]
+    [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
+    public void OutputFileKeepsItsModeAndItsMounts(int emptyLines)
+    {
+        const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
+        using var folder = new TempFolder();
+        var file = folder.Write("rules.yaml", emptyLines == 0 ? "" : Print() + new string('\n', emptyLines));
+        File.SetUnixFileMode(file, Mode);
+        using var mounted = new StreamReader(File.Open(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+
+        Assert.Equal(0, CommandOutput.Run("rules", $"--output={file}").Exit);
+
+        Assert.Equal((Mode, Print()), (File.GetUnixFileMode(file), mounted.ReadToEnd()));
+    }
+
     [Theory]
     [InlineData("none/rules.yaml")]
     [InlineData("taken")]
