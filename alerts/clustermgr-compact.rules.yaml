@@ -512,7 +512,8 @@ groups:
 
   - alert: ClustermgrExporterCertificateExpires
     expr: |
-      min by (instance) (last_over_time(clustermgr_exporter_certificate_expiry_timestamp_seconds[3m]))
+      min by (instance, file) (last_over_time(clustermgr_exporter_client_certificate_expiry_timestamp_seconds[3m])
+        or last_over_time(clustermgr_exporter_certificate_expiry_timestamp_seconds[3m]))
         - time() < 14 # threshold: days
       * 86400
     for: 10m
@@ -524,8 +525,9 @@ groups:
       dashboard_url: *exporter_page
       summary: 'the certificate of the exporter {{ $labels.instance }} {{ if lt $value 0.0 }}has expired{{ else
         }}expires in {{ $value | humanizeDuration }}{{ end }}'
-      description: 'Prometheus cannot scrape an exporter whose certificate has expired.
-        Renew the cert_file of its web configuration; no restart is needed.'
+      description: '{{ with $labels.file }}Polls or alerts fail once this client certificate has expired. Renew {{ . }}{{
+        else }}Prometheus cannot scrape an exporter whose certificate has expired.
+        Renew the cert_file of its web configuration{{ end }}; no restart is needed.'
 
   # The 11 is the version of this file.
   - alert: ClustermgrRulesOutdated

@@ -12,4 +12,7 @@ public sealed record TlsConfig(
     /// <summary>A hash of the files' contents, so that a certificate renewed at the same path counts as a
     /// change.</summary>
     public string Digest { get; init; } = "";
+
+    /// <summary>When the client certificate expires; null if there is none.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
 }

@@ -18,8 +18,11 @@ internal static class TlsReader
         if (!OpenSsl.IsMissing)
         {
             TlsFiles.ReadCertificates(tls, "ca_file", ca);
-            TlsFiles.ReadPair(tls, cert, key);
-            config = config with { Digest = TlsFiles.Hash(ca) + TlsFiles.Hash(cert) + TlsFiles.Hash(key) };
+            config = config with
+            {
+                ExpiresAt = TlsFiles.ReadPair(tls, cert, key)?.Own.NotAfter.ToUniversalTime(),
+                Digest = TlsFiles.Hash(ca) + TlsFiles.Hash(cert) + TlsFiles.Hash(key),
+            };
         }
         if (config.ServerName is { } name && Uri.CheckHostName(name) == UriHostNameType.Unknown)
         {

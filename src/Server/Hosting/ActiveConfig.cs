@@ -83,6 +83,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         {
             LastReloadSuccessful = _settings.IsValid && _files.IsValid && _web.IsValid,
             NamesFailing = _discovery.Failing,
+            ClientCertificates = ClientCertificate.FindAll(_config, _alerting),
         };
 
     /// <param name="reload">Re-reads referenced files such as secrets; null if there are none to re-read.</param>

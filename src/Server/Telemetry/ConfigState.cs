@@ -1,4 +1,5 @@
 using Clustermgr.Configuration;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Telemetry;
 
@@ -25,6 +26,8 @@ internal sealed record ConfigState(bool LastReloadSuccessful, DateTimeOffset Las
         };
 
     public ClusterShare? Share { get; init; }
+
+    public ImmutableArray<ClientCertificate> ClientCertificates { get; init; } = [];
 
     /// <summary>The number of DNS names whose last lookup failed; null if no DNS names are configured.</summary>
     public int? NamesFailing { get; init; }

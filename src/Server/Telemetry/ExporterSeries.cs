@@ -71,6 +71,14 @@ internal static class ExporterSeries
             reading => SampleValue.Time(reading.CertificateExpiresAt)
         ),
         Many(
+            "clustermgr_exporter_client_certificate_expiry_timestamp_seconds",
+            "file",
+            "Unix time at which a TLS client certificate of this exporter expires.",
+            "One series for each `tls.cert_file` of a cluster, a canary or an Alertmanager.",
+            reading =>
+                reading.Config.ClientCertificates.Select(own => new Line(SampleValue.Time(own.ExpiresAt), own.File))
+        ),
+        Many(
             "clustermgr_exporter_cluster_retired",
             "cluster",
             "1 for a cluster that was taken out of the configuration on purpose.",

@@ -20,6 +20,9 @@ internal static class DoctorCommand
         Example: clustermgr-exporter doctor --config.file=exporter.yaml --prometheus=http://localhost:9090
         """;
 
+    /// <summary>The default of the ticket ExporterCertificateExpires.</summary>
+    private static readonly TimeSpan ExpiryWarning = TimeSpan.FromDays(14);
+
     public static Command Create()
     {
         var clusters = new ClusterFlags(takesSeveral: true);
@@ -63,6 +66,9 @@ internal static class DoctorCommand
         var config = loaded.Config!;
         var reports = await ClusterChecks.PollAsync(loaded, session, ct);
         checks.Add(reports.SelectMany(ClusterChecks.Run));
+        checks.Add(
+            ClientCertificate.FindAll(config, loaded.Alerting).Select(own => CheckExpiry(own, session.Time.GetUtcNow()))
+        );
         var status = site.Exporter is null
             ? null
             : await ExporterChecks.RunAsync(site.Exporter, reports, checks, session, ct);
@@ -109,6 +115,15 @@ internal static class DoctorCommand
         {
             checks.Add(Check.Skip("alertmanager", "it has no address", "give --alertmanager=URL"));
         }
+    }
+
+    private static Check CheckExpiry(ClientCertificate certificate, DateTimeOffset now)
+    {
+        var (file, at) = certificate;
+        var detail = $"{file} is valid until {at.ToString("u", CultureInfo.InvariantCulture)}";
+        return at < now ? Check.Fail("certificate", detail, "renew it")
+            : at < now + ExpiryWarning ? Check.Warn("certificate", detail, "renew it")
+            : Check.Ok("certificate", detail);
     }
 
     private static Check CheckLinks(ExporterDocument status, AlertSetup alerts) =>

@@ -1,0 +1,19 @@
+using Clustermgr.Configuration;
+
+namespace ClustermgrExporter.Configuration;
+
+/// <summary>A certificate that the exporter presents to a member, an access service or an Alertmanager.</summary>
+internal sealed record ClientCertificate(string File, DateTimeOffset ExpiresAt)
+{
+    public static ImmutableArray<ClientCertificate> FindAll(ExporterConfig config, AlertingConfig? alerting) =>
+        [
+            .. config
+                .Clusters.SelectMany(cluster => new[] { cluster.Tls, cluster.Canary?.Tls })
+                .Concat(alerting?.Alertmanagers.Select(alertmanager => alertmanager.Tls) ?? [])
+                .Select(tls =>
+                    tls is { CertFile: { } file, ExpiresAt: { } at } ? new ClientCertificate(file, at) : null
+                )
+                .OfType<ClientCertificate>()
+                .DistinctBy(certificate => certificate.File),
+        ];
+}
