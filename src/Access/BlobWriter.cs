@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Clustermgr.Client;
 using Clustermgr.Sources.Services;
 
@@ -35,9 +34,17 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
         return write with { InconclusiveReason = _inconclusiveReason };
     }
 
+    /// <summary>Avoids secure random numbers, which need OpenSSL.</summary>
+    private static byte[] CreateData(int length)
+    {
+        var data = new byte[length];
+        Random.Shared.NextBytes(data);
+        return data;
+    }
+
     private async Task<BlobWrite> TryAsync(ulong cluster, CodeMode? mode, CancellationToken ct)
     {
-        var data = RandomNumberGenerator.GetBytes(Math.Max(size, (mode?.Data ?? 0) * MinUnitSize));
+        var data = CreateData(Math.Max(size, (mode?.Data ?? 0) * MinUnitSize));
         var allocation = await client.AllocateAsync(data, 0, mode?.Number ?? 0, ct);
         CanChooseMode = allocation.Value != StoredBlob.None && allocation.Value != StoredBlob.Refused;
         if (!CanChooseMode)
@@ -91,7 +98,7 @@ internal sealed class BlobWriter(AccessClient client, int size, LeftBlobs left, 
     /// <param name="refusedPath">The rejected path that forced the fallback; empty if the service is too old.</param>
     private async Task<BlobWrite> WriteWithPutAsync(ulong cluster, string refusedPath, CancellationToken ct)
     {
-        var answer = await client.PutAsync(RandomNumberGenerator.GetBytes(size), ct);
+        var answer = await client.PutAsync(CreateData(size), ct);
         if (answer.Value is { } blob)
         {
             left.Add(blob);

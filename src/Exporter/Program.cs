@@ -1,5 +1,7 @@
 using System.CommandLine.Invocation;
+using Clustermgr.Client;
 using Clustermgr.Formatting;
+using ClustermgrExporter;
 using ClustermgrExporter.Commands;
 using ClustermgrExporter.Commands.Admin;
 using ClustermgrExporter.Commands.Serve;
@@ -7,6 +9,7 @@ using ClustermgrExporter.Commands.Status;
 using ClustermgrExporter.Terminal;
 
 StandardWriter.Install(); // must run before any file is opened and takes descriptor 0, 1 or 2
+MemoryLimit.ExitWhenReached(Fail(ExitCodes.Failed));
 using var hangups = new HangupSignals();
 try
 {
@@ -28,14 +31,16 @@ try
         UsageErrors.Print(parse);
         return Fail(ExitCodes.Usage);
     }
-    // On SIGTERM, scrapes in flight finish and polls are cancelled. The whole shutdown is limited to 5 s.
+    // After SIGTERM, the server may use all the time that systemd or Kubernetes allows. Other commands get 5 s, because
+    // they may be waiting for input.
+    var serves = parse.CommandResult.Command is RootCommand or { Name: "serve" };
     return await parse.InvokeAsync(
         new InvocationConfiguration
         {
             Output = ProgramConsole.Out,
             Error = ProgramConsole.Error,
             EnableDefaultExceptionHandler = false,
-            ProcessTerminationTimeout = TimeSpan.FromSeconds(5),
+            ProcessTerminationTimeout = TimeSpan.FromSeconds(serves ? 120 : 5),
         }
     );
 }
@@ -43,6 +48,11 @@ catch (OutputLostException e)
 {
     ProgramConsole.Error.WriteLine(e.Hint);
     return Fail(ExitCodes.Undetermined);
+}
+catch (OpenSslMissingException e)
+{
+    ProgramConsole.Error.WriteLine(e.Message);
+    return Fail(ExitCodes.Failed);
 }
 catch (OperationCanceledException)
 {

@@ -26,7 +26,7 @@ public sealed class ConfigCheckTests
         ]);
         Assert.Equal(2, await secure.EndAsync(ExporterProcess.Patience, Ct));
         Assert.StartsWith(
-            "--clustermgr.url \"https://a:9998\" needs OpenSSL, which is not installed; install the package libssl3",
+            "--clustermgr.url \"https://a:9998\" needs OpenSSL 1.1.1 or later, which is not installed; install",
             secure.Error,
             StringComparison.Ordinal
         );

@@ -70,9 +70,10 @@ public sealed class EssentialTests(Chromium chromium)
         ["simulate"] = ("--help", "--listen=ADDRESS"), // never exits; the demo runs the same simulator
     };
 
-    [Fact]
-    public async Task EveryCommandSucceedsWithSampleArguments()
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task EveryCommandSucceedsWithSampleArguments(bool hasOpenSsl)
     {
+        Assert.SkipUnless(hasOpenSsl || Environment.IsPrivilegedProcess, "hiding OpenSSL from a process needs root");
         await using var clusters = new NamedClusters("prod");
         using var alertmanager = new FakeAlertmanager();
         using var folder = new TempFolder();
@@ -101,14 +102,22 @@ public sealed class EssentialTests(Chromium chromium)
                     .Replace("EXPORTER", exporter.Root.ToString().TrimEnd('/'), StringComparison.Ordinal)
                     .Split(' ', StringSplitOptions.RemoveEmptyEntries),
             ];
-            var (exit, output, error) = await ExporterProcess.RunAsync(words, Ct);
+            var (exit, output, error) = await RunAsync(words);
             while (output.Contains("the leader has no contact with node", StringComparison.Ordinal))
             {
                 // Retry: the leader occasionally reports a healthy follower as inactive for about a second.
-                (exit, output, error) = await ExporterProcess.RunAsync(words, Ct);
+                (exit, output, error) = await RunAsync(words);
             }
             Assert.True(exit == 0, $"{string.Join(' ', words)} ends with {exit}: {output}{error}");
             Assert.Contains(expected, output, StringComparison.Ordinal);
+        }
+
+        async Task<(int, string, string)> RunAsync(string[] words)
+        {
+            await using var child = hasOpenSsl
+                ? ProgramUnderTest.Start(words)
+                : ProgramUnderTest.StartWithoutOpenSsl(words);
+            return (await child.EndAsync(ExporterProcess.Patience, Ct), child.Output, child.Error);
         }
     }
 

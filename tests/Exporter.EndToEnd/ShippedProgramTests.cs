@@ -77,7 +77,7 @@ public sealed class ShippedProgramTests
         Assert.Matches(@"^\d+\.\d+\.\d+", child.Output);
     }
 
-    private static void NeedNative() =>
+    internal static void NeedNative() =>
         Assert.SkipUnless(
             ProgramUnderTest.IsNative,
             "no published program is as new as the build; tests/release.sh publishes it, and then requires it"

@@ -19,7 +19,7 @@ namespace Clustermgr.Analysis;
 [JsonConverter(typeof(NeverSerialized))]
 public sealed class ClusterAnalysis
 {
-    /// <summary>A sidecar keeps its series through an outage of a minute, and until it has seen the outage end.</summary>
+    /// <summary>A sidecar keeps its series through an outage of a minute, and until it sees the end.</summary>
     private static readonly TimeSpan ListsOutlast = TimeSpan.FromSeconds(75);
 
     // Every response creates an analysis, and most are replaced unread. Each stage runs once, when it is first needed.

@@ -107,6 +107,10 @@ public static class ClustermgrTransport
         CancellationToken ct
     )
     {
+        if (context.InitialRequestMessage.RequestUri?.Scheme == Uri.UriSchemeHttps)
+        {
+            OpenSsl.Require("https");
+        }
         context.InitialRequestMessage.Options.Set(ConnectedKey, true);
         var addresses = await names.ResolveAsync(context.DnsEndPoint.Host, ct);
         var notify =

@@ -20,6 +20,7 @@ public static partial class PemFile
 
     public static X509Certificate2Collection ReadCertificates(string path)
     {
+        OpenSsl.Require(path);
         var (text, _) = ReadText(path, "CERTIFICATE", "-----BEGIN CERTIFICATE-----");
         var certificates = new X509Certificate2Collection();
         // Parse each block separately, because .NET's own import silently skips damaged blocks.

@@ -18,6 +18,7 @@ public static class TransportFailure
     ) =>
         (exception as HttpRequestException)?.HttpRequestError switch
         {
+            _ when exception.GetBaseException() is OpenSslMissingException missing => (Outcome.Tls, missing.Message),
             _ when IsCertificateAlert(exception) => (Outcome.Tls, $"TLS handshake failed: {ClientRejected}"),
             HttpRequestError.NameResolutionError => (Outcome.Dns, Unresolved),
             HttpRequestError.ProxyTunnelError

@@ -30,7 +30,7 @@ internal sealed record AlertMessage(
     /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
     public bool IsUnconfirmed { get; init; }
 
-    /// <summary>Whether the request omits both times. The alert then lives for Alertmanager's resolve_timeout.</summary>
+    /// <summary>Whether both times are omitted. The alert then lives for Alertmanager's resolve_timeout.</summary>
     private bool IsTimeless { get; init; }
 
     /// <summary>Alertmanager's clock alone decides whether an alert has ended. The time in its responses can be that

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.Configuration;
@@ -6,12 +5,9 @@ namespace ClustermgrExporter.Configuration;
 /// <summary>The numeric owner and group of a file, and its mode. .NET has no API for the first two.</summary>
 internal sealed partial record FileOwner(uint User, uint Group, int Mode)
 {
-    /// <summary>AT_FDCWD; STATX_MODE, STATX_UID and STATX_GID; sizeof(struct statx); and the offset of stx_uid, which
-    /// stx_gid and stx_mode follow. They are the same on every architecture.</summary>
-    private const int WorkingDirectory = -100,
-        Mask = 0x1A,
-        StatSize = 256,
-        UserOffset = 20;
+    /// <summary>Room for .NET's struct FileStatus, which begins with flags, mode, user and group on every
+    /// architecture.</summary>
+    private const int StatusWords = 64;
 
     /// <summary>The user and group of this process.</summary>
     public static FileOwner? OfProcess => Find("/proc/self");
@@ -19,12 +15,10 @@ internal sealed partial record FileOwner(uint User, uint Group, int Mode)
     /// <returns>Null if the file cannot be reached.</returns>
     public static FileOwner? Find(string path)
     {
-        var stat = new byte[StatSize];
-        return OperatingSystem.IsLinux() && GetStat(WorkingDirectory, path, 0, Mask, stat) == 0
-            ? new(Read(0), Read(4), (int)(Read(8) & 0x1FF))
+        var status = new uint[StatusWords];
+        return OperatingSystem.IsLinux() && GetStatus(path, status) == 0
+            ? new(status[2], status[3], (int)(status[1] & 0x1FF))
             : null;
-
-        uint Read(int offset) => BinaryPrimitives.ReadUInt32LittleEndian(stat.AsSpan(UserOffset + offset));
     }
 
     /// <summary>Gives a new file the group of its directory, if this user may, so that a service can read it under any
@@ -39,9 +33,10 @@ internal sealed partial record FileOwner(uint User, uint Group, int Mode)
 
     public override string ToString() => $"owner {User}:{Group} and mode {Convert.ToString(Mode, 8).PadLeft(3, '0')}";
 
-    [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
+    /// <summary>Uses .NET's own wrapper, because glibc 2.17 exports neither stat nor statx.</summary>
+    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_Stat", StringMarshalling = StringMarshalling.Utf8)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int GetStat(int directory, string path, int flags, uint mask, byte[] stat);
+    private static partial int GetStatus(string path, [Out] uint[] status);
 
     [LibraryImport("libc", EntryPoint = "chown", StringMarshalling = StringMarshalling.Utf8)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

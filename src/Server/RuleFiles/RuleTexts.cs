@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.RuleFiles.Editing;
@@ -73,6 +74,9 @@ internal static class RuleTexts
     private static bool HasSignature(string text, string signature) =>
         text.Split(signature) is [var rules, var digest] && digest == $"{GetDigest(rules)}\n";
 
-    private static string GetDigest(string text) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    private static string GetDigest(string text)
+    {
+        OpenSsl.Require("the checksum of a rules file");
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    }
 }

@@ -48,7 +48,8 @@ internal sealed partial class ExporterProcess : IAsyncDisposable
             ct
         );
 
-    private static async Task<ExporterProcess> ServingAsync(ChildProcess child, CancellationToken ct)
+    /// <summary>Waits until a started exporter listens.</summary>
+    public static async Task<ExporterProcess> ServingAsync(ChildProcess child, CancellationToken ct)
     {
         try
         {

@@ -33,12 +33,16 @@ internal static class ProgramUnderTest
         IEnumerable<KeyValuePair<string, string>>? environment = null
     ) => ChildProcess.Start(Found.Program, [.. Found.Before, .. arguments], environment);
 
-    /// <summary>Starts the exporter with a hard limit on open file descriptors.</summary>
-    public static ChildProcess StartLimited(int descriptors, IEnumerable<string> arguments) =>
+    /// <summary>Starts the exporter in a shell, after a command whose effect it inherits.</summary>
+    public static ChildProcess StartAfter(string command, IEnumerable<string> arguments) =>
         ChildProcess.Start(
             "bash",
-            ["-c", $"ulimit -n {descriptors}; exec \"$@\"", "bash", Found.Program, .. Found.Before, .. arguments]
+            ["-c", $"{command}; exec \"$@\"", "bash", Found.Program, .. Found.Before, .. arguments]
         );
+
+    /// <summary>Starts the exporter with a hard limit on open file descriptors.</summary>
+    public static ChildProcess StartLimited(int descriptors, IEnumerable<string> arguments) =>
+        StartAfter($"ulimit -n {descriptors}", arguments);
 
     /// <summary>Starts the exporter in a mount namespace that hides the OpenSSL library. Requires root.</summary>
     public static ChildProcess StartWithoutOpenSsl(IEnumerable<string> arguments) =>

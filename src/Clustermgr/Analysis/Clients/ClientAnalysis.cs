@@ -35,7 +35,7 @@ public sealed record ClientAnalysis(
     public (ClientAnswer? Writes, ClientAnswer? Reads) Shown =>
         (BridgeWaves(Latest.Writes, both => both.Writes), BridgeWaves(Latest.Reads, both => both.Reads));
 
-    /// <summary>What the title of a cause shows. While the cause stands in the way, a good reading may be luck.</summary>
+    /// <summary>What the title of a cause shows. While the cause holds, a good reading may be luck.</summary>
     internal (ClientAnswer? Writes, ClientAnswer? Reads) Blamed => HaveRecovered ? Latest : Shown;
 
     public HostAnalysis Services => Storage.Services;

@@ -1,0 +1,139 @@
+namespace ClustermgrExporter.EndToEnd;
+
+/// <summary>Runs the program under conditions that ordinary hosts impose.</summary>
+public sealed class HostTests
+{
+    private const string AnyPort = "--web.listen-address=127.0.0.1:0";
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task SighupReloadsUnderNohup()
+    {
+        using var folder = new TempFolder();
+        var file = folder.Write("exporter.yaml", Configure("before"));
+        await using var exporter = await ExporterProcess.ServingAsync(
+            ProgramUnderTest.StartAfter("trap '' HUP", [$"--config.file={file}", AnyPort]),
+            Ct
+        );
+
+        folder.Write("exporter.yaml", Configure("after"));
+        exporter.Child.Signal(PosixSignal.SIGHUP);
+
+        await exporter.ScrapeUntilAsync(
+            "it has reloaded",
+            page => page.All("clustermgr_up", "cluster=after").Any(),
+            Ct
+        );
+    }
+
+    [Fact]
+    public async Task SighupDoesNotEndAnotherCommandUnderNohup()
+    {
+        await using var demo = await ExporterProcess.ServingAsync(
+            ProgramUnderTest.StartAfter("trap '' HUP", ["demo", AnyPort]),
+            Ct
+        );
+
+        demo.Child.Signal(PosixSignal.SIGHUP);
+
+        await demo.ReadyAsync(Ct);
+        demo.Child.Signal(PosixSignal.SIGTERM);
+        Assert.Equal(0, await demo.Child.EndAsync(ExporterProcess.Patience, Ct));
+    }
+
+    [Fact]
+    public async Task AMemoryLimitThatIsTooLowIsNamedAndEndsTheProcess()
+    {
+        ShippedProgramTests.NeedNative(); // the runtime of the other build crashes when its heap is full
+        using var folder = new TempFolder();
+        var file = folder.Write("exporter.yaml", Configure([.. Enumerable.Range(1, 1000).Select(n => $"c{n}")]));
+
+        var (exit, _, error) = await ExporterProcess.RunAsync(
+            [$"--config.file={file}", AnyPort],
+            Ct,
+            [new("DOTNET_GCHeapHardLimit", "1000000")]
+        );
+
+        Assert.Contains("out of memory: the heap is limited to 16 MiB", error, StringComparison.Ordinal);
+        Assert.Equal(1, exit);
+    }
+
+    [Fact]
+    public async Task AClientCertificateThatExpiresIsExposedAndDoctorWarns()
+    {
+        using var folder = new TempFolder();
+        using var authority = new Certificates();
+        using var own = authority.Sign("CN=exporter");
+        Certificates.Write(folder.Path, "own", own);
+        var file = folder.Write(
+            "exporter.yaml",
+            Configure("prod")
+                + "alerting: { alertmanagers: [{ url: 'https://127.0.0.1:1', "
+                + "tls: { cert_file: own.crt, key_file: own.key } }] }"
+        );
+        await using var exporter = await ExporterProcess.StartAsync([$"--config.file={file}"], Ct);
+
+        var page = await exporter.TextAsync("/metrics", Ct);
+        var (_, output, _) = await ExporterProcess.RunAsync(
+            ["doctor", $"--config.file={file}", $"--exporter={exporter.Root}"],
+            Ct
+        );
+
+        Assert.Contains(
+            $$"""client_certificate_expiry_timestamp_seconds{file="{{folder.Path}}/own.crt"} """
+                + new DateTimeOffset(own.NotAfter).ToUnixTimeSeconds(),
+            page,
+            StringComparison.Ordinal
+        );
+        Assert.Matches("warning +certificate +.*own.crt is valid until", output);
+    }
+
+    [Fact]
+    public async Task TheDemoRunsWithoutOpenSsl()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "hiding the library from a process needs root");
+
+        await using var demo = await ExporterProcess.ServingAsync(
+            ProgramUnderTest.StartWithoutOpenSsl(["demo", AnyPort]),
+            Ct
+        );
+
+        await demo.ScrapeUntilAsync(
+            "the canary has written",
+            page => page.All("clustermgr_canary_success").Any(up => up.Text == "1"),
+            Ct
+        );
+    }
+
+    [Theory]
+    [InlineData("rules --output=DIR/rules.yaml --drop=TermChurn")]
+    [InlineData("init ADDRESS --output=DIR/new --secret-file=DIR/file")]
+    [InlineData("doctor --clustermgr.url=http://ADDRESS --prometheus=https://ADDRESS")]
+    [InlineData("doctor --clustermgr.url=http://ADDRESS --prometheus=http://ADDRESS --prometheus.ca-file=DIR/file")]
+    [InlineData("healthcheck --url=https://ADDRESS")]
+    [InlineData("rehearse quorum-lost --duration=1s --cluster=rehearsal --alertmanager.url=https://ADDRESS")]
+    public async Task ACommandThatNeedsOpenSslNamesItsPackage(string arguments)
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "hiding the library from a process needs root");
+        using var folder = new TempFolder();
+        folder.Write("file", "sesame");
+        await using var cluster = LocalCluster.Start();
+        var address = $"{cluster.Members.First()}";
+
+        await using var command = ProgramUnderTest.StartWithoutOpenSsl(
+            arguments
+                .Replace("DIR", folder.Path, StringComparison.Ordinal)
+                .Replace("ADDRESS", address, StringComparison.Ordinal)
+                .Split(' ')
+        );
+
+        Assert.InRange(await command.EndAsync(ExporterProcess.Patience, Ct), 1, 2);
+        Assert.Contains("install the package libssl3", command.Output + command.Error, StringComparison.Ordinal);
+        Assert.Single(Directory.GetFiles(folder.Path, "*", SearchOption.AllDirectories));
+    }
+
+    private static string Configure(params string[] clusters) =>
+        "clusters:\n"
+        + string.Concat(clusters.Select(name => $"  - {{ name: {name}, members: ['http://127.0.0.1:1/{name}'] }}\n"));
+}
