@@ -3,7 +3,7 @@
 #   deploy/release.sh [DIR]      DIR is artifacts/release by default
 # It builds archives of the program for x64 and arm64, Debian packages, the Helm chart, a .NET tool, a bill of materials
 # (CycloneDX) and checksums.
-# The version is that of Directory.Build.props. Needs the tools that deploy/install-build-tools.sh installs.
+# The version is that of Directory.Build.props. It needs what deploy/build.sh needs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$(realpath -m "${1:-artifacts/release}")
@@ -24,7 +24,7 @@ dotnet restore src/Exporter --locked-mode -v quiet
 
 for machine in x64 arm64; do
   step "program for linux-$machine"
-  dotnet publish src/Exporter -c Release -r "linux-$machine" -o "$work/$machine" -p:RunAnalyzers=false -v quiet --nologo
+  deploy/build.sh "$machine" "$work/$machine"
 done
 tool=$work/x64/clustermgr-exporter
 version=$("$tool" --version | sed -nE '1s/([+ ].*)?$//p')

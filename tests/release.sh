@@ -44,9 +44,8 @@ performance_gate() {
 
 check "programs that the tests use" install_programs \
   promtool=prometheus amtool=prometheus-alertmanager chromium=chromium node=nodejs npm=npm curl=curl zsh=zsh fish=fish \
-  groff=groff-base qemu-aarch64=qemu-user lintian=lintian \
+  groff=groff-base qemu-aarch64=qemu-user lintian=lintian debootstrap=debootstrap \
   systemd-analyze=systemd wrk=wrk vmalert=victoria-metrics || finish
-check "tools that build a release" deploy/install-build-tools.sh || finish
 check "npm packages that the tests use" install_npm_packages tests/web tests/manifests tests/dashboards-drawn || finish
 check "Helm and the Kubernetes API server" install_kubernetes_tools || finish
 check "lock files of the packages" lock_files
@@ -54,11 +53,14 @@ check "build, with warnings as errors" "${short_lived[@]}" dotnet build Exporter
 # The build above has run the analyzers, so later builds of the same sources can skip them.
 export RunAnalyzers=false
 check "every command of the Dockerfile" run_dockerfile_commands || finish
+check "the program of a release" "${short_lived[@]}" deploy/build.sh || finish
 
 check "units of systemd" tests/packaging/systemd.sh
 check "manifests of Kubernetes, by the published schemas" node tests/manifests/check.mjs
 check "Helm chart: linted, installed, upgraded, uninstalled" env -u EXPORTER tests/packaging/helm.sh
 check "Debian package: installed, started, upgraded, purged" tests/packaging/deb.sh
+check "Debian package: the same on Debian 11" tests/packaging/deb.sh bullseye
+check "the program with glibc 2.17" tests/packaging/old-glibc.sh
 check "release: archives, packages, tool, list of parts, made twice" "${short_lived[@]}" tests/packaging/release.sh
 SWEEP=1 start Clustermgr.Tests run_tests Clustermgr.Tests
 count_tests Clustermgr.Tests

@@ -10,7 +10,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    # The program is linked against the glibc of this image, on which CI tests it too.
+    # The scripts install Debian's packages.
     container:
       image: debian:12
       options: --init
@@ -19,7 +19,7 @@ jobs:
       - name: Install what the checkout and the SDK need
         run: |
           apt-get update -qq
-          apt-get install -qq --no-install-recommends ca-certificates curl git libicu72 procps
+          apt-get install -qq --no-install-recommends bzip2 ca-certificates curl git libicu72 procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -33,7 +33,7 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
-      - run: deploy/install-build-tools.sh
+      - uses: mamba-org/setup-micromamba@v2
       - run: deploy/release.sh
       - uses: actions/upload-artifact@v4
         with:

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the Debian package of a published program.
 #   deploy/deb/build.sh PROGRAM VERSION DIR [ARCH [TOOL]]
-# PROGRAM is the output of `dotnet publish src/Exporter -c Release -r linux-x64`, VERSION its version, DIR the output
+# PROGRAM is the output of deploy/build.sh, VERSION its version, DIR the output
 # directory, ARCH amd64 by default. TOOL prints the manual page and the completions if PROGRAM is for another
 # architecture.
 # The same commit gives the same bytes: times are those of SOURCE_DATE_EPOCH, or of the commit.
@@ -67,7 +67,7 @@ Section: net
 Priority: optional
 Architecture: $arch
 Maintainer: clustermgr-exporter maintainers <maintainers@clustermgr-exporter.invalid>
-Depends: adduser, libc6 (>= ${glibc#GLIBC_}), libssl3 | libssl3t64, init-system-helpers (>= 1.54~)
+Depends: adduser, libc6 (>= ${glibc#GLIBC_}), libssl3 | libssl3t64 | libssl1.1, init-system-helpers (>= 1.54~)
 Recommends: ca-certificates, tzdata
 Suggests: prometheus, prometheus-alertmanager
 Installed-Size: $(du -sk --apparent-size "$root" | cut -f1)

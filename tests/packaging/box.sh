@@ -2,7 +2,7 @@
 # A disposable machine: systemd as process 1 in its own namespaces (mount, PID, network, IPC, UTS), on an overlay of
 # this machine's files. It does not affect this machine.
 #   . tests/packaging/box.sh
-#   box_start          boots it; fails with the reason if this machine cannot
+#   box_start [ROOT]   boots it, on the files of ROOT if given; fails with the reason if this machine cannot
 #   box COMMAND…       runs a command in it
 #   box_stop           removes it
 box_folder='' box_leader=''
@@ -19,7 +19,7 @@ box_boot() {
   local folder=$1 root=$1/root
   mount -t tmpfs tmpfs "$folder"
   mkdir "$folder/upper" "$folder/work" "$root"
-  mount -t overlay overlay -o "lowerdir=/,upperdir=$folder/upper,workdir=$folder/work" "$root"
+  mount -t overlay overlay -o "lowerdir=$2,upperdir=$folder/upper,workdir=$folder/work" "$root"
   mount -t proc proc "$root/proc"
   mount -t sysfs sysfs "$root/sys" -o ro
   mount -t tmpfs tmpfs "$root/dev"
@@ -56,7 +56,7 @@ box_boot() {
 box_start() {
   box_possible || return 1
   box_folder=$(mktemp -d)
-  unshare -m -p -f -n -i -u --propagation private bash -c "$(declare -f box_boot); box_boot $box_folder" >"$box_folder.log" 2>&1 </dev/null &
+  unshare -m -p -f -n -i -u --propagation private bash -c "$(declare -f box_boot); box_boot $box_folder ${1:-/}" >"$box_folder.log" 2>&1 </dev/null &
   local starter=$!
   for _ in $(seq 100); do
     box_leader=$(pgrep -P "$starter" | head -1)

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Tests the Debian package: checks it with lintian, and installs, starts, reloads, watches, upgrades, removes and purges
 # it on a disposable machine. If that machine cannot be created, the last line says why.
+#   tests/packaging/deb.sh [SUITE]      the machine is a copy of this one, or a new Debian of that suite, such as bullseye
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tests/packaging/box.sh
@@ -25,7 +26,14 @@ declared=$(dpkg-deb -f "$new" Depends | grep -oE 'libc6 \(>= 2\.[0-9]+' | grep -
 say "lintian"
 lintian --allow-root --fail-on=error,warning --tag-display-limit=0 "$new"
 
-if ! box_start >"$work/reason"; then
+root=/
+if [ $# -gt 0 ] && box_possible >/dev/null; then
+  say "a new Debian $1"
+  root=$work/root
+  debootstrap --variant=minbase --include=systemd,curl,procps "$1" "$root" >"$work/said" || { tail "$work/said"; exit 1; }
+  echo "127.0.0.1 localhost" >"$root/etc/hosts"
+fi
+if ! box_start "$root" >"$work/reason"; then
   echo "not installed: $(cat "$work/reason")"
   exit 77
 fi

@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../.."
 
 export EXPORTER=${EXPORTER:-$PWD/artifacts/clustermgr-exporter/clustermgr-exporter}
 if [ ! -x "$EXPORTER" ]; then
-  echo "$EXPORTER is missing; set EXPORTER, or run: dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter" >&2
+  echo "$EXPORTER is missing; set EXPORTER, or run: deploy/build.sh" >&2
   exit 1
 fi
 install_programs promtool=prometheus amtool=prometheus-alertmanager node=nodejs npm=npm

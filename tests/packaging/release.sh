@@ -39,7 +39,7 @@ echo "-- what is in the archive works"
 "$work/clustermgr-exporter-$version-linux-x64/clustermgr-exporter" --config.file="$work/clustermgr-exporter-$version-linux-x64/exporter.example.yaml" --config.check
 tar -xzf "clustermgr-exporter-$version-linux-arm64.tar.gz" -C "$work"
 # Only --version is run for arm64, because the emulator has no OpenSSL for it.
-[ "$(qemu-aarch64 -L /usr/aarch64-linux-gnu "$work/clustermgr-exporter-$version-linux-arm64/clustermgr-exporter" --version | sed -nE '1s/\+.*//p')" = "$version" ] \
+[ "$(qemu-aarch64 -L "$work"/clone/artifacts/sysroots/*/aarch64-conda-linux-gnu/sysroot "$work/clustermgr-exporter-$version-linux-arm64/clustermgr-exporter" --version | sed -nE '1s/\+.*//p')" = "$version" ] \
   || fail "the program for arm64 does not run"
 
 echo "-- the .NET tool installs and runs"
