@@ -144,6 +144,9 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
                 "The first fault still fails writes, until each member has recounted its disks.",
             ("quorum", Returns, "writes", LossKind.Late) when !loss.IsFirstTime =>
                 "The lost quorum has failed all writes again and again, so their page is still open.",
+            ("quorum", Returns, "metadata", LossKind.AllClear)
+                when loss.What == "member_differs says no" && !loss.IsFirstTime =>
+                "The member that lacks volumes leads, and the members to compare it with have just died.",
             ("quorum", Stays, "repair off" or "metadata", LossKind.Late) =>
                 "Without a quorum, no switch can change, and there is no leader to compare a member with.",
             ("quorum", Stays, "idc" or "other idc" or "scheduler", LossKind.Late) when !loss.IsFirstTime =>
