@@ -82,7 +82,7 @@ internal sealed class Pager(
             seen.Exists(_timers.HasLasted) ? Sighting.Lasting
             : seen.Count > 0 ? Sighting.Seen
             : !_evidence.CanSee(page) ? Sighting.Unknown
-            : _evidence.IsPaused(page) ? Sighting.Paused
+            : _evidence.IsPaused(page) && !HasImproved(page) ? Sighting.Paused
             : Sighting.Gone;
         // As in the rules, a 0 for a whole kind ends only the pages on which this exporter has no vote.
         var isOverruled =
@@ -121,6 +121,13 @@ internal sealed class Pager(
                     ? cause.Kind == PageKind.QuorumDown
                     : _sidecar.GetKeys(series.Process).Contains(cause)
             )
+        );
+
+    /// <summary>Whether only some clients still fail, and have a page of their own.</summary>
+    private bool HasImproved(Page page) =>
+        page.Key.Kind == PageKind.AllClientsFail
+        && before.Open.Any(other =>
+            other.State == PageState.Firing && other.Key == new PageKey(PageKind.SomeClientsFail, page.Key.Subject)
         );
 
     private Page Open(PageKey key)
