@@ -109,7 +109,15 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
         ).Tls!;
         var certificate = folder.PathOf("client.pem");
         var key = folder.PathOf("client.key");
-        Assert.Equal(new TlsConfig(certificate, certificate, key, "cm", true), tls with { Digest = "" });
+        Assert.Equal(
+            new TlsConfig(certificate, certificate, key, "cm", true),
+            tls with
+            {
+                Digest = "",
+                ExpiresAt = null,
+            }
+        );
+        Assert.Equal(2036, tls.ExpiresAt?.Year);
     }
 
     [Fact]
