@@ -2,6 +2,7 @@ using Clustermgr.Admin;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Verdicts;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands;
@@ -49,7 +50,7 @@ internal static partial class RunbookCommand
                 var title = requested.StartsWith(BuiltInRules.Prefix, StringComparison.OrdinalIgnoreCase)
                     ? requested
                     : BuiltInRules.Prefix + requested;
-                var isTicket = title.Equals(CompactRules.TicketAlert, StringComparison.OrdinalIgnoreCase);
+                var isTicket = title.Equals(Ticket.AlertName, StringComparison.OrdinalIgnoreCase);
                 if (requested.Length > 0 && !isTicket && !entries.Value.ContainsKey(title))
                 {
                     var hint = WordSuggestion.Hint(GetName(title), [.. entries.Value.Keys.Select(GetName)]);

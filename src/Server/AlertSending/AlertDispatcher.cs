@@ -3,6 +3,7 @@ using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.RuleEvaluation;
 using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.AlertSending;
 
@@ -54,7 +55,7 @@ internal sealed class AlertDispatcher
                 ? restrict?.Invoke(alert, message) ?? message
                 : message with
                 {
-                    Sending = IsTakenOver(alert, at.MonotonicSeconds) ? Sending.Never : Sending.WhileOpen,
+                    Sending = IsTakenOver(alert, at.MonotonicSeconds) ? SendPolicy.Never : SendPolicy.WhileOpen,
                 };
         }
     }
@@ -83,7 +84,7 @@ internal sealed class AlertDispatcher
             wall + expiry,
             Resolved: false,
             site.Page is null ? ""
-                : name == BuiltInRules.AllClusters ? site.Page.AbsoluteUri
+                : name == Alert.AllClusters ? site.Page.AbsoluteUri
                 : new Uri(site.Page, $"?cluster={Uri.EscapeDataString(name)}").AbsoluteUri
         );
     }

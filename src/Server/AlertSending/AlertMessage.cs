@@ -22,7 +22,7 @@ internal sealed record AlertMessage(
 
     public string Summary => Annotations.FirstOrDefault(text => text.Key == "summary").Value ?? "";
 
-    public Sending Sending { get; init; }
+    public SendPolicy Sending { get; init; }
 
     /// <summary>Whether the alert is renewed only just before it expires.</summary>
     public bool IsRenewedLate { get; init; }

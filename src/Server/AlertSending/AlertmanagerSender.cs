@@ -194,7 +194,8 @@ internal sealed class AlertmanagerSender(
         }
     }
 
-    private IEnumerable<AlertMessage> GetNew() => _firing.Alerts.Values.Where(alert => alert.Sending == Sending.Always);
+    private IEnumerable<AlertMessage> GetNew() =>
+        _firing.Alerts.Values.Where(alert => alert.Sending == SendPolicy.Always);
 
     /// <summary>Counts the alerts that a newly found address would receive. Requires the lock.</summary>
     private int CountInitialBacklog() => _restored.Length + GetNew().Count();

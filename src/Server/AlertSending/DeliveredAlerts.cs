@@ -46,7 +46,7 @@ internal sealed class DeliveredAlerts
                 : null;
             var isResolvedThere = delivered.Message.Resolved || firing.Now > delivered.Until;
             var isForgotten = isResolvedThere && firing.Now > delivered.EndedAt?.Now + ResolvedRetentionSeconds;
-            if (isForgotten || alert?.Sending == Sending.Never)
+            if (isForgotten || alert?.Sending == SendPolicy.Never)
             {
                 _delivered.Remove(key);
             }
@@ -114,14 +114,14 @@ internal sealed class DeliveredAlerts
     {
         if (!_delivered.TryGetValue(alert.Key, out var delivered) || delivered.Message.Resolved)
         {
-            return alert.Sending == Sending.Always;
+            return alert.Sending == SendPolicy.Always;
         }
         var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
         if (isOpen && alert.IsRenewedLate)
         {
             return delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds;
         }
-        return IsResendDue(delivered) && (isOpen || alert.Sending == Sending.Always);
+        return IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always);
     }
 
     private bool IsResendDue(Delivery delivered) =>

@@ -152,7 +152,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             : alert is { IsActiveNow: true, Restored: false } && _gate!.MayOpenWithoutVote;
         return message with
         {
-            Sending = mayOpen ? Sending.Always : Sending.WhileOpen,
+            Sending = mayOpen ? SendPolicy.Always : SendPolicy.WhileOpen,
             IsRenewedLate = page is not null && _gate!.MayBeResolved(page),
         };
     }
@@ -160,7 +160,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
     private void ReportToPeers(IEnumerable<AlertMessage> alerts)
     {
         var telemetry = services.Telemetry.Alerting;
-        telemetry.Sending = [.. alerts.Where(alert => alert.Sending != Sending.Never).Select(alert => alert.Key)];
+        telemetry.Sending = [.. alerts.Where(alert => alert.Sending != SendPolicy.Never).Select(alert => alert.Key)];
         telemetry.DeliveryFailure = Failure;
     }
 

@@ -19,9 +19,6 @@ internal static class BuiltInRules
 
     private const string Watchdog = "ClustermgrWatchdog";
 
-    /// <summary>The value of the cluster label on alerts that are not about a single cluster.</summary>
-    public const string AllClusters = "all clusters";
-
     private static readonly Lazy<AlertRules> Shipped = new(() =>
         AlertRules.Parse(RuleProfile.Classic.ReadRules(), RuleProfile.Classic.File)
     );

@@ -1,17 +1,16 @@
 using ClustermgrExporter.Classic;
 using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.RuleFiles;
 
 /// <summary>The rules that only deliver the exporter's pages and tickets.</summary>
 internal static class CompactRules
 {
-    public const string TicketAlert = "ClustermgrTicket";
-
     /// <summary>Rules that only Prometheus needs.</summary>
     public static readonly ImmutableArray<string> NotEvaluated =
     [
-        TicketAlert,
+        Ticket.AlertName,
         "cluster:clustermgr_retired:bool",
         // A site may still have a rules file that records these under the label cluster.
         .. from level in (string[])["cubefs_cluster", "cluster"]

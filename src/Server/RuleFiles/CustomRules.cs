@@ -5,6 +5,7 @@ using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleFiles.Editing;
 using ClustermgrExporter.Scraping;
 using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.RuleFiles;
 
@@ -108,7 +109,7 @@ internal static partial class CustomRules
                 skipped[node.Line] = (name, e.Message);
             }
         }
-        var tickets = read.Find(entry => entry.Rule.Name == CompactRules.TicketAlert).Rule;
+        var tickets = read.Find(entry => entry.Rule.Name == Ticket.AlertName).Rule;
         if (tickets?.For + tickets?.KeepFiringFor > TimeSpan.Zero)
         {
             problems.Warning(0, "only Prometheus obeys the durations of ClustermgrTicket; move them to rules.set");

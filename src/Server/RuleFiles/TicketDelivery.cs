@@ -1,4 +1,5 @@
 using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.RuleFiles;
 
@@ -12,7 +13,7 @@ internal sealed record TicketDelivery(ImmutableArray<KeyValuePair<string, string
     public ImmutableSortedDictionary<string, string> GetLabels(ActiveAlert ticket, string subject) =>
         new Dictionary<string, string>(Labels)
         {
-            ["alertname"] = CompactRules.TicketAlert,
+            ["alertname"] = Ticket.AlertName,
             ["cluster"] = ticket.Labels["cluster"],
             ["cubefs_cluster"] = ticket.Labels["cluster"],
             ["ticket"] = ticket.Rule.ShortName,

@@ -4,6 +4,7 @@ using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.RuleEvaluation;
 using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.SavedState;
 
@@ -116,7 +117,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
 
     /// <summary>Returns the cluster of a saved alert, or an empty string for an alert about the exporter.</summary>
     private static string GetCluster(SavedAlert alert) =>
-        alert.Labels.GetValueOrDefault("cluster", "") is var cluster and not BuiltInRules.AllClusters
+        alert.Labels.GetValueOrDefault("cluster", "") is var cluster and not Alert.AllClusters
         && !BuiltInRules
             .LoadShipped()
             .All.Any(rule => rule.Name == alert.Labels.GetValueOrDefault("alertname") && rule.Traits.IsAboutExporter)

@@ -11,7 +11,7 @@ namespace ClustermgrExporter.Telemetry;
 internal sealed class ExporterTelemetry
 {
     private readonly Lock _counting = new();
-    private readonly CollectorRegistry _registry = Metrics.NewCustomRegistry();
+    private readonly CollectorRegistry _registry = Prometheus.Metrics.NewCustomRegistry();
     private readonly Histogram _requestDuration;
     private readonly Func<ConfigState> _config;
     private readonly Func<ProcessReading?> _process;
@@ -23,7 +23,7 @@ internal sealed class ExporterTelemetry
     {
         _config = config;
         _process = process;
-        var factory = Metrics.WithCustomRegistry(_registry);
+        var factory = Prometheus.Metrics.WithCustomRegistry(_registry);
         factory.ExemplarBehavior = ExemplarBehavior.NoExemplars();
         _requestDuration = CreateHistogram(factory, ExporterSeries.RequestDuration);
         HttpDuration = CreateHistogram(factory, ExporterSeries.HttpDuration);

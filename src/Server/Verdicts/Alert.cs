@@ -12,6 +12,9 @@ namespace ClustermgrExporter.Verdicts;
 /// <param name="Sentence">A one-line description of the problem, with the current values.</param>
 internal sealed record Alert(string Name, Severity Severity, string Subject, string Sentence)
 {
+    /// <summary>The value of the cluster label on alerts that are not about a single cluster.</summary>
+    public const string AllClusters = "all clusters";
+
     public static readonly TimeSpan Outlook = TimeSpan.FromHours(1);
 
     public string Summary { get; init; } = Sentence;

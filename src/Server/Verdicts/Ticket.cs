@@ -6,6 +6,9 @@ namespace ClustermgrExporter.Verdicts;
 /// <param name="TakenAt">When the alert's texts were taken.</param>
 internal sealed record Ticket(Alert Alert, DateTimeOffset TakenAt)
 {
+    /// <summary>The one alert as which the compact rules deliver all tickets.</summary>
+    public const string AlertName = "ClustermgrTicket";
+
     /// <summary>Some texts change at every evaluation, and each change starts a new series.</summary>
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromMinutes(5);
 

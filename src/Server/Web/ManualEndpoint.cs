@@ -27,7 +27,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
     public Task ServeAsync(HttpContext context)
     {
         var query = context.Request.Query;
-        var isChinese = Language.Negotiate(context) == Language.Chinese && file == WebPaths.RunbooksFile;
+        var isChinese = LanguageChoice.Negotiate(context) == Language.Chinese && file == WebPaths.RunbooksFile;
         var clusterName = query["cluster"].ToString();
         var member = query["member"].ToString();
         var html = (isChinese ? _chinese : _html).Value;

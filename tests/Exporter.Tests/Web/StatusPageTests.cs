@@ -66,7 +66,7 @@ public sealed partial class StatusPageTests
         var page = polled.Analysis.Evaluated();
         const string Line = "2 tickets pending, due in 24 h or more: TaskSwitchOff (blob_delete, shard_repair)";
 
-        var listed = ClustermgrExporter.Web.Api.AlertListDocument.Create(
+        var listed = ClustermgrExporter.Web.Api.ApiEndpoints.ListAlerts(
             new(false, asked.Clock.GetUtcNow(), [.. page.Alerts])
         );
 

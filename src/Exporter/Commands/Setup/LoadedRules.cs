@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
 using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.RuleFiles.Editing;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Commands.Setup;
 
@@ -108,7 +109,7 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
     /// <summary>The exporter applies the durations of the alert Ticket. The rules of 1.7.0 do so too.</summary>
     private Check? FindDoubleDelay()
     {
-        var ticket = loaded.Find(rule => $"{rule["name"]}" == CompactRules.TicketAlert);
+        var ticket = loaded.Find(rule => $"{rule["name"]}" == Ticket.AlertName);
         var twice = config
             .RuleSettings.Changes.Where(RuleEditor.DelaysAllTickets)
             .FirstOrDefault(change =>

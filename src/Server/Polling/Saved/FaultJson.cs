@@ -12,7 +12,6 @@ namespace ClustermgrExporter.Polling.Saved;
     RespectRequiredConstructorParameters = true
 )]
 [JsonSerializable(typeof(FaultDocument))]
-[JsonSerializable(typeof(ProcessDocument))]
 internal sealed partial class FaultJson : JsonSerializerContext;
 
 internal sealed class PageTriggerConverter : JsonConverter<PageTrigger>

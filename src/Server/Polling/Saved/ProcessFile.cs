@@ -1,14 +1,24 @@
+using System.Text.Json.Serialization;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Polling.Saved;
 
 internal sealed record ProcessDocument(int Version, ImmutableArray<ProcessList> Lists);
 
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
+[JsonSerializable(typeof(ProcessDocument))]
+internal sealed partial class ProcessJson : JsonSerializerContext;
+
 /// <summary>Keeps the targets of service discovery, for a cluster that is down when the exporter starts.</summary>
 internal sealed class ProcessFile(StorageDirectory storage, ClusterRegistry registry, TimeProvider time)
     : ClusterFile<ProcessDocument>(
         "processes.json",
-        FaultJson.Default.ProcessDocument,
+        ProcessJson.Default.ProcessDocument,
         storage,
         registry,
         TimeSpan.FromMinutes(1),

@@ -87,7 +87,7 @@ internal sealed partial class RuleEditor(
 
     /// <summary>The exporter applies such a key of its file, so that all views and senders obey it.</summary>
     public static bool DelaysAllTickets(RuleChange change) =>
-        change is { Alert: "Ticket" or CompactRules.TicketAlert, Key: "for" or "keep_firing_for", Line: > 0 };
+        change is { Alert: "Ticket" or Ticket.AlertName, Key: "for" or "keep_firing_for", Line: > 0 };
 
     private string? Drop(RuleFile file, string alert, RuleChange change)
     {

@@ -1,4 +1,3 @@
-using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Api;
@@ -15,7 +14,7 @@ internal sealed record AlertDocument(
 {
     public static AlertDocument Create(Alert alert) =>
         new(
-            alert.SentLabels.GetValueOrDefault("alertname") == CompactRules.TicketAlert ? nameof(Ticket) : alert.Name,
+            alert.SentLabels.GetValueOrDefault("alertname") == Ticket.AlertName ? nameof(Ticket) : alert.Name,
             alert.FiresAt is null ? "firing" : "pending",
             [.. alert.SentLabels.Select(label => new LabelDocument(label.Key, label.Value))],
             JsonText.FormatTime(alert.Since!.Value),

@@ -1,5 +1,4 @@
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Web.Api;
 
@@ -12,12 +11,7 @@ internal sealed record AlertListDocument(string? At, bool? Sends, ImmutableArray
         Alerts.Where(alert =>
             alert.Labels.All(label => label.Name != "cluster")
             || alert.Labels.Any(label =>
-                label.Name == "cluster" && (label.Value == cluster || label.Value == BuiltInRules.AllClusters)
+                label.Name == "cluster" && (label.Value == cluster || label.Value == Alert.AllClusters)
             )
         );
-
-    public static AlertListDocument Create(AlertingView? view) =>
-        view is null
-            ? new(null, null, [])
-            : new(JsonText.FormatTime(view.At), view.Sends, [.. view.Alerts.Select(AlertDocument.Create)]);
 }

@@ -31,11 +31,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
     private const int MaxEvents = 1000;
 
     public Task AlertsAsync(HttpContext context) =>
-        ApiDocument.WriteAsync(
-            context,
-            AlertListDocument.Create(alerting.Current),
-            ApiJsonContext.Default.AlertListDocument
-        );
+        ApiDocument.WriteAsync(context, ListAlerts(alerting.Current), ApiJsonContext.Default.AlertListDocument);
 
     public static Task UnknownAsync(HttpContext context) =>
         ApiDocument.WriteErrorAsync(
@@ -76,9 +72,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
                 JsonText.FormatTime(status.Snapshot.WallClockAt),
                 poller.Interval.TotalSeconds,
                 new ClusterWithHistory(status, poller.Publication.History, Runbooks),
-                context.Request.Query.ContainsKey(Report)
-                    ? CreateReport(status, AlertListDocument.Create(alerting.Current))
-                    : null,
+                context.Request.Query.ContainsKey(Report) ? CreateReport(status, ListAlerts(alerting.Current)) : null,
                 context.Request.Query.ContainsKey(Disks) ? DiskHealthDocument.List(status.Analysis.Storage) : null
             ),
             ApiJsonContext.Default.ClusterResponseDocument
@@ -87,12 +81,17 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
 
     private IEnumerable<ClusterReportDocument> CreateReports(IEnumerable<ClusterStatus> pages)
     {
-        var alerts = AlertListDocument.Create(alerting.Current);
+        var alerts = ListAlerts(alerting.Current);
         return pages.Select(status => new ClusterReportDocument(
             new(status, history: null, Runbooks),
             CreateReport(status, alerts)
         ));
     }
+
+    public static AlertListDocument ListAlerts(AlertingView? view) =>
+        view is null
+            ? new(null, null, [])
+            : new(JsonText.FormatTime(view.At), view.Sends, [.. view.Alerts.Select(AlertDocument.Create)]);
 
     private static ReportDocument CreateReport(ClusterStatus status, AlertListDocument alerts)
     {

@@ -36,12 +36,12 @@ internal sealed class HtmlLayout(string telemetryPath)
     {
         context.Response.Headers.ContentSecurityPolicy = Policy;
         context.Response.Headers["Referrer-Policy"] = "no-referrer";
-        var language = Language ?? Language.Negotiate(context);
+        var language = Language ?? LanguageChoice.Negotiate(context);
         Markup layout = new LayoutTemplate
         {
             Document = this,
             LanguageCode = language.Code,
-            LanguageSwitch = Language is null ? language.RenderSwitch(context.Request) : null,
+            LanguageSwitch = Language is null ? LanguageChoice.RenderSwitch(language, context.Request) : null,
             TelemetryPath = telemetryPath,
         };
         var html = layout.Render(language);

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.AlertSending;
 
 /// <summary>When the exporter sends a firing alert.</summary>
-internal enum Sending
+internal enum SendPolicy
 {
     Always,
 
