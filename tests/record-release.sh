@@ -38,7 +38,7 @@ mkdir -p "$out" "$work/state" "$work/sidecar"
 } | LC_ALL=C sort -u >"$out/alerts.txt"
 
 # Later versions tell from these digests whether a site has changed its rules file.
-digests=src/Server/RuleFiles/released-rules.txt
+digests=src/Server/Alerting/Rules/released-rules.txt
 for file in "$work"/alerts/*.rules.yaml; do
   digest=$(sha256sum <"$file" | cut -d' ' -f1)
   grep -q "$digest" $digests || echo "$digest ${out##*/} ${file##*/}" >>$digests

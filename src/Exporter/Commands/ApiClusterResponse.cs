@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Web.Api;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands;
 

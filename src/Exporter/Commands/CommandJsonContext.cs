@@ -5,7 +5,7 @@ using ClustermgrExporter.Commands.Alerting;
 using ClustermgrExporter.Commands.Disks;
 using ClustermgrExporter.Commands.Serve;
 using ClustermgrExporter.Commands.Status;
-using ClustermgrExporter.Web.Api;
+using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Commands;
 

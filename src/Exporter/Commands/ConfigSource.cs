@@ -1,8 +1,8 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands;
 

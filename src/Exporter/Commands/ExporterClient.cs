@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.History;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;

@@ -1,7 +1,6 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Api;

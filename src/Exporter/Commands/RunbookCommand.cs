@@ -1,8 +1,9 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands;

@@ -1,5 +1,5 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Status.Reports;
 
 namespace ClustermgrExporter.Terminal;
 

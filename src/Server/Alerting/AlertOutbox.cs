@@ -2,12 +2,12 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Evaluation;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Alerting.State;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.RuleEngine;
-using ClustermgrExporter.RuleEvaluation;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.SavedState;
 
 namespace ClustermgrExporter.Alerting;
 

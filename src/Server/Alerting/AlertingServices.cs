@@ -1,6 +1,6 @@
 using Clustermgr.Client;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Alerting;
 

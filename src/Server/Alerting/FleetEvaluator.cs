@@ -1,10 +1,10 @@
 using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Alerting.Evaluation;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.State;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
-using ClustermgrExporter.RuleEvaluation;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.SavedState;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Alerting;
 

@@ -1,11 +1,11 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Evaluation;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Sending;
+using ClustermgrExporter.Alerting.State;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleEvaluation;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.SavedState;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 using Microsoft.Extensions.Hosting;
 
 namespace ClustermgrExporter.Alerting;

@@ -1,6 +1,7 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 

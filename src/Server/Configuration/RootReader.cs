@@ -1,5 +1,6 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 

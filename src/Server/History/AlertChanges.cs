@@ -2,7 +2,8 @@ using System.Collections.Frozen;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.History;
 

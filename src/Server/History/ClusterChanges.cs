@@ -6,6 +6,7 @@ using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 

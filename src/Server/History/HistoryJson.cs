@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Incidents;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 

@@ -2,9 +2,9 @@ using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Discovery;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Storage;
-using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web.Authentication;
 
 namespace ClustermgrExporter.Hosting;

@@ -1,5 +1,5 @@
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Hosting;
 

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Metrics.Telemetry;
 
 namespace ClustermgrExporter.Hosting;
 

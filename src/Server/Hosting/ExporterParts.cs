@@ -2,12 +2,12 @@ using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Timing;
 using ClustermgrExporter.Alerting;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.State;
 using ClustermgrExporter.History;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Polling.Saved;
-using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Storage;
-using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Hosting;

@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Sources;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Polling;
 

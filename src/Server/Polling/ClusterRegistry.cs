@@ -3,8 +3,7 @@ using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Logging;
-using ClustermgrExporter.Polling.Saved;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Polling;
 

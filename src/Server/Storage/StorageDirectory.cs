@@ -1,6 +1,6 @@
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Storage;
 

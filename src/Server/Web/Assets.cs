@@ -1,3 +1,4 @@
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Web;

@@ -1,7 +1,7 @@
-using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Metrics.Exposition;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 using Microsoft.Extensions.Primitives;
 
 namespace ClustermgrExporter.Web;

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Metrics.Exposition;
 using Microsoft.Net.Http.Headers;
 
 namespace ClustermgrExporter.Web;

@@ -1,5 +1,5 @@
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Web.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

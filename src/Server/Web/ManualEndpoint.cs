@@ -1,8 +1,9 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Html;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;

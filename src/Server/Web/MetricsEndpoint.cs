@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.IO.Pipelines;
-using ClustermgrExporter.Exposition;
-using ClustermgrExporter.Scraping;
-using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Metrics;
+using ClustermgrExporter.Metrics.Exposition;
+using ClustermgrExporter.Metrics.Telemetry;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web;
 

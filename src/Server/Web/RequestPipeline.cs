@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Web.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Prometheus;

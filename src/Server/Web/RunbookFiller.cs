@@ -4,7 +4,7 @@ using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Web;
 

@@ -1,8 +1,9 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web;

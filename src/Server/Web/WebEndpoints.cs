@@ -1,6 +1,6 @@
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web.Api;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;

@@ -2,11 +2,11 @@ using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Timing;
 using ClustermgrExporter.Benchmarks.Micro;
-using ClustermgrExporter.Exposition;
 using ClustermgrExporter.History;
+using ClustermgrExporter.Metrics;
+using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Scraping;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Benchmarks.Checking;

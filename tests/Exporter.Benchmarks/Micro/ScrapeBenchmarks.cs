@@ -1,6 +1,6 @@
 using BenchmarkDotNet.Attributes;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;
 using Microsoft.AspNetCore.Http;
 

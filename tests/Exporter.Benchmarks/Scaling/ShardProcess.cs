@@ -1,8 +1,8 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
 using ClustermgrExporter.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,6 +1,6 @@
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
+using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Tests.Admin;
 

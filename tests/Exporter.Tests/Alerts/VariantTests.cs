@@ -1,5 +1,3 @@
-using ClustermgrExporter.RuleFiles;
-
 namespace ClustermgrExporter.Tests.Alerts;
 
 /// <summary>Checks that incidents raise the same alerts however the exporters are deployed.</summary>
@@ -199,7 +197,7 @@ public sealed class VariantTests
 
         var timeline = Matrix
             .Alone(Incidents.Named("a-partitioned-member-is-stopped"))
-            .Evaluate(ClustermgrExporter.RuleFiles.AlertRules.Parse(rules, "rules"));
+            .Evaluate(ClustermgrExporter.Alerting.Rules.AlertRules.Parse(rules, "rules"));
 
         Assert.Contains("MemberStillDown", timeline.Alerts);
     }

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Html;

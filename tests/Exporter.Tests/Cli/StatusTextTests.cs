@@ -1,5 +1,5 @@
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Web.Reports;
 using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Cli;

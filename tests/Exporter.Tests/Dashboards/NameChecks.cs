@@ -1,4 +1,4 @@
-using ClustermgrExporter.Exposition.Families;
+using ClustermgrExporter.Metrics.Families;
 using static ClustermgrExporter.Tests.Dashboards.Dashboard;
 
 namespace ClustermgrExporter.Tests.Dashboards;

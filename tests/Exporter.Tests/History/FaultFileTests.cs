@@ -1,5 +1,3 @@
-using ClustermgrExporter.Polling.Saved;
-
 namespace ClustermgrExporter.Tests.History;
 
 public sealed class FaultFileTests

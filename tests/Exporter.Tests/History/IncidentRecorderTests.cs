@@ -1,4 +1,4 @@
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Web.Html;

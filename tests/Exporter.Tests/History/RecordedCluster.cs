@@ -1,5 +1,4 @@
 using ClustermgrExporter.History;
-using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.History;

@@ -1,5 +1,5 @@
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.History;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Tests.Alerts;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Explored;

@@ -1,10 +1,9 @@
 using Clustermgr.Analysis.Incidents;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.History;
+using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Tests.Explored;
-using ClustermgrExporter.Web.Api;
 using ClustermgrExporter.Web.Html;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Tests.Numbers;
 

@@ -166,7 +166,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         Play("disk 5 broken", seconds: 70);
 
         Assert.Equal(0, Analysis.Raft.Leader!.Reading!.Blobnodes!.Idcs.Sum(idc => idc.Broken));
-        Assert.Equal(1, new ClustermgrExporter.Documents.ClusterDetail(Analysis.Evaluated(), "").BrokenDisks);
+        Assert.Equal(1, new ClustermgrExporter.Status.Documents.ClusterDetail(Analysis.Evaluated(), "").BrokenDisks);
     }
 
     [Fact]

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using ClustermgrExporter.Exposition.Families;
+using ClustermgrExporter.Metrics.Families;
 using ClustermgrExporter.Tests.Config;
 
 namespace ClustermgrExporter.Tests.Released;

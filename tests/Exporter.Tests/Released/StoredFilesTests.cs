@@ -1,6 +1,5 @@
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Tests.Explored;
 

@@ -1,5 +1,5 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Tests.Admin;
 
 namespace ClustermgrExporter.Tests.Web;

@@ -1,6 +1,6 @@
 using System.Reflection;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Web.Html;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Tests.Web;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Encodings.Web;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Tests.Cli;
 

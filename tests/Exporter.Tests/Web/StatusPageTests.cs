@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Tests.Cli;
-using ClustermgrExporter.Web.Html;
 using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Web;
@@ -70,7 +70,7 @@ public sealed partial class StatusPageTests
             new(false, asked.Clock.GetUtcNow(), [.. page.Alerts])
         );
 
-        var report = ClustermgrExporter.Web.Reports.StatusDocument.Create(
+        var report = ClustermgrExporter.Status.Reports.StatusDocument.Create(
             page,
             "",
             listed,

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
 using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Admin;

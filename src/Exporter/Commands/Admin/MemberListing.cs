@@ -4,8 +4,9 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Admin;
 

@@ -3,8 +3,8 @@ using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Admin;
 

@@ -1,8 +1,9 @@
 using Clustermgr.Admin;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Alerting;
 

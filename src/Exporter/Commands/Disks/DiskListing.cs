@@ -1,7 +1,7 @@
 using Clustermgr.Analysis.Disks;
-using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Disks;
 

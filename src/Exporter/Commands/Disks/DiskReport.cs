@@ -4,9 +4,9 @@ using Clustermgr.Collection;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Commands.Status;
-using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Disks;
 

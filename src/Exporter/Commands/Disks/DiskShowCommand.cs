@@ -1,8 +1,8 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Commands.Admin;
+using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Disks;
 

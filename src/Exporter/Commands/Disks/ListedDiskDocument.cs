@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Commands.Disks;
 

@@ -1,4 +1,5 @@
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

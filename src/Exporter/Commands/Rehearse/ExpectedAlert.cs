@@ -1,6 +1,6 @@
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.RuleEngine;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

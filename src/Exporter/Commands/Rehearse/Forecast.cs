@@ -1,5 +1,5 @@
 using Clustermgr.Configuration;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrSimulator;

@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.RuleEngine;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,8 +1,8 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Telemetry;
+using ClustermgrExporter.Metrics.Telemetry;
 using Serilog.Core;
 using Serilog.Events;
 

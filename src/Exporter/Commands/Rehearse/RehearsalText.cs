@@ -1,4 +1,4 @@
-using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Terminal;
 using ClustermgrSimulator.Scenarios;
 

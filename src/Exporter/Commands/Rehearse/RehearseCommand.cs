@@ -2,7 +2,7 @@ using Clustermgr.Admin;
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Commands.Demo;
 using ClustermgrExporter.Commands.Serve;
 using ClustermgrExporter.Configuration;

@@ -1,9 +1,9 @@
 using Clustermgr.Analysis;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Evaluation;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
-using ClustermgrExporter.RuleEvaluation;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

@@ -1,8 +1,8 @@
 using Clustermgr.Configuration;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.RuleEngine;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 

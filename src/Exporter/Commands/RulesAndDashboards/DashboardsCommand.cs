@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

@@ -1,6 +1,6 @@
 using Clustermgr.Configuration;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Commands.Setup;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

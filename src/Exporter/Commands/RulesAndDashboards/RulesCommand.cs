@@ -1,8 +1,8 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Rules.Editing;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.RuleFiles.Editing;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

@@ -1,7 +1,7 @@
 using Clustermgr.Admin;
 using Clustermgr.Configuration;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
 using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;

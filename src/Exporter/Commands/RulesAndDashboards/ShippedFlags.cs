@@ -1,5 +1,5 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.RuleFiles.Editing;
+using ClustermgrExporter.Alerting.Rules.Editing;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

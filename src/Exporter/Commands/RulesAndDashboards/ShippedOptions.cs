@@ -1,4 +1,4 @@
-using ClustermgrExporter.RuleFiles.Editing;
+using ClustermgrExporter.Alerting.Rules.Editing;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

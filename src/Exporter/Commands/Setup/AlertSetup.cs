@@ -1,8 +1,8 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Setup;
 

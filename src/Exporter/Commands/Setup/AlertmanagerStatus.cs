@@ -1,7 +1,7 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Setup;
 

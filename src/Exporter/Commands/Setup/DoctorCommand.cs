@@ -1,9 +1,9 @@
 using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
-using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;

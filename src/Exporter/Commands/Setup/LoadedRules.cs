@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
-using ClustermgrExporter.RuleFiles;
-using ClustermgrExporter.RuleFiles.Editing;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Rules.Editing;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Setup;
 

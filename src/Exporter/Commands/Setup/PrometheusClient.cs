@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,7 +1,8 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Commands.RulesAndDashboards;
-using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,6 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;

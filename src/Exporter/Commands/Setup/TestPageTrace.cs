@@ -3,8 +3,8 @@ using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Exposition.Families;
-using ClustermgrExporter.RuleFiles;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.Metrics.Families;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Setup;

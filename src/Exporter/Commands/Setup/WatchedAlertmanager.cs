@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using ClustermgrExporter.AlertSending;
+using ClustermgrExporter.Alerting.Sending;
 
 namespace ClustermgrExporter.Commands.Setup;
 

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -1,6 +1,7 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Status;

@@ -1,6 +1,6 @@
 using Clustermgr.Analysis.Volumes;
-using ClustermgrExporter.Verdicts;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Status.Reports;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

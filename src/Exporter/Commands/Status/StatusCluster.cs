@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
-using ClustermgrExporter.Documents;
-using ClustermgrExporter.Verdicts;
-using ClustermgrExporter.Web.Api;
+using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -1,6 +1,6 @@
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

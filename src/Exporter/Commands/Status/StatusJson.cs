@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Volumes;
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -13,10 +13,10 @@ using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Alerting.Evaluation;
+using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Logging;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.RuleEvaluation;
-using ClustermgrExporter.RuleFiles;
 
 namespace ClustermgrExporter.Commands.Status;
 

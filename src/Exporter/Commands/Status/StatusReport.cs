@@ -4,8 +4,8 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Verdicts;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Status.Reports;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

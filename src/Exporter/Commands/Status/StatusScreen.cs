@@ -1,5 +1,5 @@
+using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -1,7 +1,7 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.Status.Reports;
+using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Terminal;
-using ClustermgrExporter.Verdicts;
-using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Analysis.Incidents;
-using ClustermgrExporter.Verdicts;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Status.Reports;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 

@@ -1,11 +1,12 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
-using ClustermgrExporter.Verdicts;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Reports;
+using ClustermgrExporter.Status.Verdicts;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace ClustermgrExporter.Web.Api;

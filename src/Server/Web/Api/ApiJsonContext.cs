@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Web.Api;
 

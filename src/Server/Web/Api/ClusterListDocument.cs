@@ -1,4 +1,4 @@
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Web.Api;
 

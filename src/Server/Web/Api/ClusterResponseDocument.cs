@@ -1,4 +1,4 @@
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Status.Reports;
 
 namespace ClustermgrExporter.Web.Api;
 

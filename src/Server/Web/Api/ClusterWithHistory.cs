@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using ClustermgrExporter.Documents;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Api;
 

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Web.Api;
 

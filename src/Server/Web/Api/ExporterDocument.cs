@@ -3,8 +3,9 @@ using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Telemetry;
 
 namespace ClustermgrExporter.Web.Api;
 

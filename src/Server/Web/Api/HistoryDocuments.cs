@@ -1,3 +1,4 @@
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Web.Api;

@@ -1,7 +1,8 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,4 +1,5 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Web.Html;

@@ -1,7 +1,8 @@
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -5,8 +5,9 @@ using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Documents;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Reports;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -3,7 +3,8 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Reports;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,4 +1,5 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,8 +1,9 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

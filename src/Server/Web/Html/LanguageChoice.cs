@@ -1,3 +1,5 @@
+using ClustermgrExporter.Formatting;
+
 namespace ClustermgrExporter.Web.Html;
 
 internal static class LanguageChoice

@@ -1,5 +1,6 @@
 using Clustermgr.Configuration;
-using ClustermgrExporter.Exposition;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Metrics.Exposition;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -4,8 +4,9 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Verdicts;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Reports;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

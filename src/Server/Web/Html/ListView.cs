@@ -1,5 +1,6 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

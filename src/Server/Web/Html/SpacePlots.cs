@@ -2,7 +2,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 
 namespace ClustermgrExporter.Web.Html;

@@ -7,8 +7,9 @@ using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Documents;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
+using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -3,7 +3,8 @@ using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Reports;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,4 +1,5 @@
-using ClustermgrExporter.Verdicts;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 

@@ -1,5 +1,6 @@
 using Clustermgr.Sources;
-using ClustermgrExporter.Web.Reports;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Reports;
 
 namespace ClustermgrExporter.Web.Html;
 

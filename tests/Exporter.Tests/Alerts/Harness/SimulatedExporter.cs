@@ -1,5 +1,4 @@
 using ClustermgrExporter.Discovery;
-using ClustermgrExporter.Polling.Saved;
 using ClustermgrExporter.Tests.Exposition;
 
 namespace ClustermgrExporter.Tests.Alerts;

@@ -1,5 +1,5 @@
+using ClustermgrExporter.Alerting.Rules.Editing;
 using ClustermgrExporter.RuleEngine.Templates;
-using ClustermgrExporter.RuleFiles.Editing;
 using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
 
 namespace ClustermgrExporter.Tests.Cli.RulesAndDashboards;

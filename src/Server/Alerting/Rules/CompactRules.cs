@@ -1,0 +1,34 @@
+using ClustermgrExporter.Metrics.Classic;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.Status.Verdicts;
+
+namespace ClustermgrExporter.Alerting.Rules;
+
+/// <summary>The rules that only deliver the exporter's pages and tickets.</summary>
+internal static class CompactRules
+{
+    /// <summary>Rules that only Prometheus needs.</summary>
+    public static readonly ImmutableArray<string> NotEvaluated =
+    [
+        Ticket.AlertName,
+        "cluster:clustermgr_retired:bool",
+        // A site may still have a rules file that records these under the label cluster.
+        .. from level in (string[])["cubefs_cluster", "cluster"]
+        from name in (string[])["watched:bool", "unwatched:bool", "unwatched:count"]
+        select $"{level}:clustermgr_{name}",
+    ];
+
+    /// <summary>The compact rules deliver tickets, but do not decide them. So an exporter that evaluates them also
+    /// needs the built-in ticket rules.</summary>
+    public static IEnumerable<Rule> SelectTickets(AlertRules classic, List<Rule> compact, string severity) =>
+        from rule in classic.All
+        where !compact.Exists(own => own.Name == rule.Name)
+        where
+            rule.IsAlert
+                ? rule.Traits.IsDeliveredAsTicket(classic.GetSeverity(rule.Severity))
+                : !ClassicPages.IsOwnRecord(rule)
+        select rule with
+        {
+            Labels = [.. rule.Labels.Select(label => label.Key == "severity" ? new(label.Key, severity) : label)],
+        };
+}

@@ -1,0 +1,24 @@
+namespace ClustermgrExporter.Alerting.Rules.Editing;
+
+/// <summary>A number in the expression of a built-in alert that users may change with --set=ALERT.NAME=VALUE.</summary>
+/// <param name="Alert">The alert's name without the "Clustermgr" prefix.</param>
+internal sealed record RuleThreshold(string Alert, string Name, double Min, double Max, string Unit, bool Whole = false)
+{
+    public string Bounds => $"{Min} to {Max} {Unit}";
+
+    public string? Parse(string text, out string error)
+    {
+        error = "";
+        if (
+            double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
+            && value >= Min
+            && value <= Max
+            && (!Whole || value == Math.Floor(value))
+        )
+        {
+            return value.ToString(CultureInfo.InvariantCulture);
+        }
+        error = $"it must be a {(Whole ? "whole " : "")}number from {Bounds}";
+        return null;
+    }
+}

@@ -1,0 +1,30 @@
+namespace ClustermgrExporter.Alerting.Rules.Editing;
+
+/// <summary>The adjustable thresholds. Their default values exist only in the rules file, where a comment such
+/// as "# threshold: days" follows the number.</summary>
+internal static class RuleThresholds
+{
+    /// <summary>A threshold of an earlier release. Setting it has no effect and prints a warning.</summary>
+    public const string Retired = "RepairHasNoTarget.share";
+
+    public static readonly ImmutableArray<RuleThreshold> All =
+    [
+        new("LeaderFlapping", "share", 0.05, 0.9, "share of ten minutes"),
+        new("BrokenInTwoIdcs", "idcs", 2, 10, "IDCs", Whole: true),
+        new("ExpiredSurge", "share", 0.01, 1, "share of the disks of an IDC"),
+        new("WritableSpaceCritical", "share", 0.001, 0.5, "share of the space"),
+        new("WritableSpaceCritical", "days", 0.1, 30, "days until it is full"),
+        new("RepairStalled", "seconds", 60, 604_800, "seconds without a unit moved"),
+        new("DropStalled", "seconds", 60, 604_800, "seconds without a unit moved"),
+        new("WritableSpaceRunway", "days", 1, 365, "days until it is full"),
+        new("WritableSpaceRunway", "share", 0.01, 1, "share of the space"),
+        new("IdcBottleneck", "share", 0.001, 0.5, "share of the chunks"),
+        new("PeerLagging", "entries", 1, 1e9, "entries of the log", Whole: true),
+        new("LearnerStuck", "entries", 1, 1e9, "entries of the log", Whole: true),
+        new("TermChurn", "elections", 2, 1000, "elections in 15 minutes", Whole: true),
+        new("CertificateExpires", "days", 0.1, 365, "days until it expires"),
+        new("ExporterCertificateExpires", "days", 0.1, 365, "days until it expires"),
+        new("StaleData", "seconds", 60, 86400, "seconds"),
+        new("ExporterAbsent", "clusters", 3, 100_000, "clusters, compact rules", Whole: true),
+    ];
+}

@@ -1,0 +1,107 @@
+using ClustermgrExporter.Alerting.Evaluation;
+using ClustermgrExporter.Storage;
+
+namespace ClustermgrExporter.Alerting.State;
+
+/// <summary>Persists pending and firing alerts, so that a restart during an incident neither resolves alerts nor resets
+/// their pending time.</summary>
+internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposable
+{
+    private const string Name = "alerts.json";
+
+    private const int Version = 1;
+    private const int MaxBytes = 64 << 20;
+
+    /// <summary>Limits the wait for the last write, so that a hung disk cannot block shutdown.</summary>
+    private static readonly TimeSpan FinalWriteTimeout = TimeSpan.FromSeconds(2);
+
+    private string _saved = "";
+    private double _savedAtSeconds = double.NegativeInfinity;
+
+    /// <summary>Whether the storage directory is locked by this process and the state file has no I/O error.</summary>
+    public bool IsWritable => storage.TryLock() && !storage.Problems.ContainsKey(Name);
+
+    /// <summary>Completes when the latest write has succeeded or failed.</summary>
+    public Task Written { get; private set; } = Task.CompletedTask;
+
+    public async ValueTask DisposeAsync() => await Task.WhenAny(Written, Task.Delay(FinalWriteTimeout));
+
+    /// <summary>Saves the state in the background if it has changed or a periodic save is due. The save is skipped
+    /// while a write is in progress, so that a slow or full disk never delays alerts.</summary>
+    public void Save(
+        IReadOnlyCollection<ClusterRuleEvaluator> clusters,
+        ImmutableArray<SentAlert> sent,
+        bool sends,
+        double now,
+        DateTimeOffset wall
+    )
+    {
+        var kept = clusters.SelectMany(cluster => cluster.Active).ToList();
+        var changes = string.Join(
+            '\n',
+            kept.Select(alert => $"{alert.Labels} {alert.State} {alert.WasSent} {alert.StartsAt:O}")
+                .Concat(
+                    sent.Select(alert => $"{alert.Alertmanager} {alert.Unconfirmed} {string.Join(' ', alert.Labels)}")
+                )
+        );
+        changes += sends;
+        var isRecent = now - _savedAtSeconds < SavedAlerts.SaveInterval.TotalSeconds;
+        if (!storage.TryLock() || !Written.IsCompleted || (IsWritable && changes == _saved && isRecent))
+        {
+            return;
+        }
+        var alerts = kept.Select(alert => SavedAlert.Create(alert, now, wall));
+        var state = new SavedAlerts(Version, wall, sends, [.. alerts])
+        {
+            Memory = [.. clusters.SelectMany(cluster => cluster.GetSavedSamples())],
+            Past = [.. clusters.SelectMany(cluster => cluster.GetSavedSeries())],
+            Sent = sent,
+        };
+        var text = Serialize(state);
+        if (text.Length > MaxBytes)
+        {
+            // The state is too large: drop the samples and keep the alerts, which matter more.
+            text = Serialize(state with { Past = [], Memory = [] });
+        }
+        _saved = changes;
+        _savedAtSeconds = now;
+        Written = WriteAsync(text);
+    }
+
+    /// <summary>Writes on a thread-pool thread, so that a slow disk does not delay rule evaluation.</summary>
+    private async Task WriteAsync(byte[] text)
+    {
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        storage.TryWrite(Name, text);
+    }
+
+    /// <summary>Loads the saved state. Returns null if the file is missing, unusable or too old.</summary>
+    public SavedAlerts? Load(DateTimeOffset wall)
+    {
+        try
+        {
+            if (storage.Read(Name, MaxBytes) is not [_, ..] text)
+            {
+                return null;
+            }
+            var version = JsonSerializer.Deserialize(text, SavedAlertsJson.Default.SavedVersion)?.Version;
+            if (version != Version)
+            {
+                throw new JsonException($"it is of version {version}, this program writes version {Version}");
+            }
+            var saved = StoredJson.Read(text, SavedAlertsJson.Default.SavedAlerts);
+            return saved.GetOutage(wall) > SavedAlerts.MaxAge ? null : saved;
+        }
+        catch (JsonException e)
+        {
+            ReportUnusable(e);
+            return null;
+        }
+    }
+
+    public void ReportUnusable(Exception reason) =>
+        storage.SetAside(Name, $"{reason.Message.TrimEnd('.')}; all alerts start from scratch");
+
+    private static byte[] Serialize(SavedAlerts state) =>
+        JsonSerializer.SerializeToUtf8Bytes(state, SavedAlertsJson.Default.SavedAlerts);
+}

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Alerting.State;
+
+internal sealed record SavedSample(string Metric, Dictionary<string, string> Labels, double Value);

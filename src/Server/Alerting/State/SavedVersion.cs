@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Alerting.State;
+
+internal sealed record SavedVersion(int Version);

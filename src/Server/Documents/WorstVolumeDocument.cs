@@ -1,9 +1,0 @@
-using Clustermgr.Sources.Volumes;
-
-namespace ClustermgrExporter.Documents;
-
-internal sealed record WorstVolumeDocument(string Id, string CodeMode, int Missing)
-{
-    public static WorstVolumeDocument Create(DamagedVolume volume) =>
-        new(JsonText.FormatId(volume.Id), volume.Damage.ModeName, volume.Damage.Missing);
-}

@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Exposition;
-
-internal sealed record FamilyRenderer<T>(Family Family, Action<LineWriter, T> Write);

@@ -1,8 +1,0 @@
-namespace ClustermgrExporter.Exposition;
-
-internal enum MetricType
-{
-    Gauge,
-    Counter,
-    Histogram,
-}

@@ -1,0 +1,42 @@
+using Clustermgr.Formatting;
+
+namespace ClustermgrExporter.Formatting;
+
+internal static class ByteSizeText
+{
+    public const int MinBytes = 64 << 10;
+    public const int MaxBytes = 256 << 20;
+
+    private static readonly string[] Units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"];
+
+    private static readonly (string Suffix, int Shift)[] Suffixes = [("KiB", 10), ("MiB", 20), ("", 0)];
+
+    public static string Format(long bytes)
+    {
+        var size = (double)bytes;
+        var unit = 0;
+        for (; Math.Abs(size) >= 1024 && unit < Units.Length - 1; unit++)
+        {
+            size /= 1024;
+        }
+        return string.Create(CultureInfo.InvariantCulture, $"{size:0.#} {Units[unit]}");
+    }
+
+    /// <summary>Parses 8388608, 8192KiB or 8MiB. On failure, returns null and an error phrased to follow the name of
+    /// the setting.</summary>
+    public static int? Parse(string text, out string error) => Parse(text, MinBytes, MaxBytes, out error);
+
+    /// <summary>Parses a size between the given limits in bytes, which must be multiples of 1 KiB.</summary>
+    public static int? Parse(string text, int min, int max, out string error)
+    {
+        var (suffix, shift) = Suffixes.First(unit => text.EndsWith(unit.Suffix, StringComparison.Ordinal));
+        var digits = text[..^suffix.Length];
+        error =
+            !long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                ? $"{Quoted.From(text)} is not a size; write bytes, KiB or MiB, such as 8388608 or 8MiB"
+            : number < min >> shift || number > max >> shift
+                ? $"{Quoted.From(text)} is out of bounds; it must be from {min >> 10}KiB to {max >> 20}MiB"
+            : "";
+        return error.Length > 0 ? null : (int)number << shift;
+    }
+}

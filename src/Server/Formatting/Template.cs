@@ -1,0 +1,33 @@
+using Clustermgr.Formatting;
+using RazorSlices;
+
+namespace ClustermgrExporter.Formatting;
+
+/// <summary>The base of the Razor templates in Web/Templates. Line breaks and indentation in a template are dropped, so
+/// write a space where two words need one.</summary>
+internal abstract partial class Template : RazorSlice
+{
+    private static readonly ConcurrentDictionary<string, string> Literals = new(ReferenceEqualityComparer.Instance);
+
+    private Language _language = Language.English;
+
+    public static implicit operator Markup(Template template) => Markup.FromTemplate(template);
+
+    public void Render(StringBuilder html, Language language)
+    {
+        _language = language;
+
+        // No template awaits anything, so the task is complete.
+        this.RenderAsync(html).AsTask().GetAwaiter().GetResult();
+    }
+
+    protected new void WriteLiteral(string? value) =>
+        base.WriteLiteral(Literals.GetOrAdd(value ?? "", static text => Indentation().Replace(text, "")));
+
+    protected void Write(Markup? part) => base.WriteLiteral(part?.Render(_language));
+
+    protected void Write(Message? text) => Write((Markup?)text);
+
+    [GeneratedRegex(@"\r?\n| {2,}")]
+    private static partial Regex Indentation();
+}

@@ -1,0 +1,7 @@
+namespace ClustermgrExporter.Metrics.Exposition;
+
+/// <param name="openMetrics">The OpenMetrics text, including the final "# EOF".</param>
+internal sealed class ExporterLines(byte[] text, byte[] openMetrics)
+{
+    public byte[] GetText(MetricsFormat format) => format == MetricsFormat.OpenMetrics1 ? openMetrics : text;
+}

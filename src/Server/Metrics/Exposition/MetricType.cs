@@ -1,0 +1,8 @@
+namespace ClustermgrExporter.Metrics.Exposition;
+
+internal enum MetricType
+{
+    Gauge,
+    Counter,
+    Histogram,
+}

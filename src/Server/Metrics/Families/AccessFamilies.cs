@@ -1,0 +1,54 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Client;
+using Clustermgr.Sources;
+using ClustermgrExporter.Metrics.Exposition;
+using static ClustermgrExporter.Metrics.Families.FamilyFactory;
+
+namespace ClustermgrExporter.Metrics.Families;
+
+internal static class AccessFamilies
+{
+    public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
+    [
+        Lines(
+            "clustermgr_client_requests_total",
+            "operation result",
+            "Writes and reads of clients since the exporter started, by result.",
+            "/metrics of the access services. Requests that end with 4xx are left out. `result` is `succeeded`, "
+                + "`failed` or cut_short. cut_short is a read that ended early without a sign of a fault, such as a "
+                + "canceled download. Absent unless the exporter reads an access service's metrics.",
+            (lines, analysis) =>
+            {
+                if (analysis.Clients.Requests.Measured.IsEmpty)
+                {
+                    return;
+                }
+                var (writes, reads, cutShort) = analysis.Clients.Requests.Total;
+                lines.Add(writes.Succeeded, "write", "succeeded");
+                lines.Add(writes.Failed, "write", "failed");
+                lines.Add(reads.Succeeded, "read", "succeeded");
+                lines.Add(reads.Failed, "read", "failed");
+                lines.Add(cutShort, "read", "cut_short");
+            }
+        ),
+        Each(
+            "clustermgr_access_state_info",
+            "host state",
+            "Each access service that is faulty or cannot be fully measured, at most 64.",
+            "`state` is `failing` (its requests fail), `down`, `unmeasured` (not read yet), load_balancer (several "
+                + "processes answer at this address), `unusable` (its request counters are incomplete), `shared` (it "
+                + "also serves other clusters) or other_cluster (it does not serve this cluster). Absent for healthy "
+                + "access services.",
+            analysis =>
+                analysis
+                    .Snapshot.Access.All.Select(access =>
+                        (access.Name, State: analysis.Clients.Requests.GetState(access))
+                    )
+                    .Where(access => access.State != AccessState.Healthy)
+                    .OrderBy(access => access.State)
+                    .Take(Thresholds.MaxServiceRows),
+            (lines, access) => lines.Add(true, access.Name, LabelNames.ToLabel(access.State))
+        ),
+    ];
+}

@@ -1,0 +1,115 @@
+using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Client;
+using ClustermgrExporter.Metrics.Exposition;
+using ClustermgrExporter.Status.Documents;
+using static ClustermgrExporter.Metrics.Families.FamilyFactory;
+
+namespace ClustermgrExporter.Metrics.Families;
+
+internal static class ConditionFamilies
+{
+    private const string Labels = "condition member peer host idc task disk_id";
+
+    public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
+    [
+        Each(
+            "clustermgr_condition",
+            Labels,
+            "Whether the exporter sees a symptom, such as quorum_lost: 0 no, 1 yes, 2 it cannot tell.",
+            "Most conditions are left out while their value is 0, but quorum_lost and a few others are not. If one "
+                + "exporter reports 0 and another 1, the alert rules use 0, because the second exporter may just be "
+                + "partitioned. Absent until every member was polled.",
+            analysis =>
+                analysis.Diagnosis.Conditions.Where(condition =>
+                    condition.State != ConditionState.No
+                    || condition.Subject != Subject.Cluster
+                    || condition.Kind.IsAlwaysExported
+                ),
+            (lines, condition) => lines.Add((long)condition.State, GetLabels(condition))
+        ),
+        new(
+            // Declared as a gauge: OpenMetrics strips "_info" from an info metric, so the name would collide with
+            // clustermgr_condition.
+            new Family(
+                "clustermgr_condition_info",
+                $"cluster {Labels} title text",
+                "Description of each active condition.",
+                "Absent while the exporter sees no symptom. If the condition can no longer be checked, the series "
+                    + "stays, and its text says when the condition was last seen."
+            ),
+            (lines, scraped) =>
+            {
+                var analysis = scraped.Whole;
+                foreach (var condition in analysis.Diagnosis.Holding.Where(condition => !condition.Sentences.IsEmpty))
+                {
+                    lines.Add(
+                        true,
+                        [.. GetLabels(condition), analysis.GetTitle(condition), analysis.Describe(condition)]
+                    );
+                }
+                foreach (
+                    var (condition, _, at) in analysis.Diagnosis.NoLongerKnown.Where(past =>
+                        !past.Condition.Sentences.IsEmpty
+                    )
+                )
+                {
+                    var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
+                    var note = $" Last confirmed at {time} UTC.";
+                    var text = Incident.Join(condition.Sentences, Incident.MaxDescription - note.Length) + note;
+                    lines.Add(true, [.. GetLabels(condition), Incident.Shorten(condition.Title), text]);
+                }
+            }
+        ),
+        Lines(
+            "clustermgr_command_info",
+            "program flags",
+            "How to run clustermgr-exporter for this cluster. Alerts use these labels to suggest complete "
+                + "commands.",
+            "In Kubernetes, `program` begins with `kubectl exec`. Always present.",
+            (lines, analysis) => lines.Add(true, CommandText.Call, analysis.Snapshot.Settings.CommandFlags)
+        ),
+        Each(
+            "clustermgr_condition_impact",
+            "condition",
+            "Impact of the incident that the condition belongs to, from 1 (none) to 6 (data is at risk).",
+            "See clustermgr_incident for what 1 to 6 mean. A condition without an incident has the value 2 "
+                + "(degraded). Absent once the condition has cleared.",
+            analysis =>
+                analysis
+                    .Whole.Diagnosis.Holding.Concat(
+                        analysis.Whole.Diagnosis.NoLongerKnown.Select(past => past.Condition)
+                    )
+                    .Where(condition => !condition.Sentences.IsEmpty)
+                    .GroupBy(
+                        condition => condition.Kind,
+                        condition => analysis.Whole.FindIncident(condition)?.Impact ?? Impact.LessRedundancy
+                    ),
+            (lines, impacts) => lines.Add(ToNumber(impacts.Min()), impacts.Key.Name)
+        ),
+        Each(
+            "clustermgr_incident",
+            "cause harm title",
+            "Each current incident. The value is its impact, from 1 (none) to 6 (the worst).",
+            "The label `harm` names the impact. 6: data is at risk, 5: no client can write or read, 4: some clients "
+                + "cannot, 3: clients are at risk, 2: degraded, 1: no client impact. Absent while nothing is wrong.",
+            analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
+            (lines, incident) =>
+                lines.Add(
+                    ToNumber(incident.Impact),
+                    incident.Cause,
+                    LabelNames.ToLabel(incident.Impact),
+                    incident.Title
+                )
+        ),
+    ];
+
+    private static long ToNumber(Impact impact) => 1 + (long)Impact.None - (long)impact;
+
+    private static string[] GetLabels(Condition condition)
+    {
+        var (member, peer, host, idc, task, disk) = condition.Subject;
+        return [condition.Kind.Name, member, peer, host, idc, task, disk];
+    }
+}

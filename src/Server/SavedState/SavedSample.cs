@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.SavedState;
-
-internal sealed record SavedSample(string Metric, Dictionary<string, string> Labels, double Value);

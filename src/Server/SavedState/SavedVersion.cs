@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.SavedState;
-
-internal sealed record SavedVersion(int Version);

@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Status.Documents;
+
+internal sealed record LabelDocument(string Name, string Value);

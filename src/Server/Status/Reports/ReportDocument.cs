@@ -1,0 +1,11 @@
+namespace ClustermgrExporter.Status.Reports;
+
+internal sealed record ReportDocument(
+    string Cluster,
+    DateTimeOffset At,
+    ReportCell Verdict,
+    ImmutableArray<ReportTable> Tables
+)
+{
+    public ReportTable? FindTable(string grid) => Tables.FirstOrDefault(other => other.Name == grid);
+}

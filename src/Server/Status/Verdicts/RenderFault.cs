@@ -1,0 +1,3 @@
+namespace ClustermgrExporter.Status.Verdicts;
+
+internal delegate void RenderFault(string family, Exception fault);

@@ -1,0 +1,7 @@
+namespace ClustermgrExporter.Status.Verdicts;
+
+internal enum Severity
+{
+    Ticket,
+    Page,
+}

@@ -1,0 +1,34 @@
+using Clustermgr.Configuration;
+
+namespace ClustermgrExporter.Status.Verdicts;
+
+/// <summary>A ticket as it is exported for the compact rules.</summary>
+/// <param name="TakenAt">When the alert's texts were taken.</param>
+internal sealed record Ticket(Alert Alert, DateTimeOffset TakenAt)
+{
+    /// <summary>The one alert as which the compact rules deliver all tickets.</summary>
+    public const string AlertName = "ClustermgrTicket";
+
+    /// <summary>Some texts change at every evaluation, and each change starts a new series.</summary>
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromMinutes(5);
+
+    public bool IsFiring => Alert.IsFiring;
+
+    public static ImmutableArray<Ticket> From(AlertList alerts, ImmutableArray<Ticket> before, DateTimeOffset now)
+    {
+        var fresh = before
+            .Where(ticket => ticket.IsFiring && now - ticket.TakenAt < RefreshInterval)
+            .ToLookup(ticket => (ticket.Alert.Name, ticket.Alert.Key));
+        return
+        [
+            .. alerts
+                .Alerts.Where(alert =>
+                    alerts.Profile == RuleProfile.Compact
+                        ? alert.SentLabels.ContainsKey("ticket")
+                        : alert.Traits.IsDeliveredAsTicket(alert.Severity)
+                )
+                .DistinctBy(alert => (alert.Name, alert.Subject))
+                .Select(alert => fresh[(alert.Name, alert.Key)].FirstOrDefault() ?? new(alert, now)),
+        ];
+    }
+}

@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Verdicts;
-
-internal delegate void RenderFault(string family, Exception fault);

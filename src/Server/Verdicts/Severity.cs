@@ -1,7 +1,0 @@
-namespace ClustermgrExporter.Verdicts;
-
-internal enum Severity
-{
-    Ticket,
-    Page,
-}

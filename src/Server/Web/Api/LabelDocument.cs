@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Web.Api;
-
-internal sealed record LabelDocument(string Name, string Value);
