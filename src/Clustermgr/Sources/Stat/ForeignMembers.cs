@@ -115,8 +115,8 @@ public static class ForeignMembers
     /// from its own configuration file, so the difference may be only in spelling.</summary>
     internal static bool NamesOtherAddress(MemberRecord member, MemberRecord leader) =>
         member.Reading!.LeaderHost is { Length: > 0 } named
-        && !MemberIdentity.Same(leader.Reading!.LeaderHost, named)
-        && !MemberIdentity.Same(leader.Address, named);
+        && !MemberIdentity.IsSameAddress(leader.Reading!.LeaderHost, named)
+        && !MemberIdentity.IsSameAddress(leader.Address, named);
 
     /// <summary>Splits the members into the leader's cluster and the other member's cluster. Returns null if the two
     /// may be in one cluster. A follower can stand in for an unpolled leader, but then only being outnumbered counts as

@@ -4,68 +4,88 @@ namespace Clustermgr.Sources.Stat;
 /// forwards even GET requests to the leader, so the response has the leader's node_id.</summary>
 public static class MemberIdentity
 {
-    /// <summary>Returns the name of the member that really sent a response, or null if the polled member did. If
-    /// leader_host matches a configured address, that decides. Otherwise (DNS names, NAT, loopback), a response is
-    /// forwarded if another member has proven its node ID (<see cref="Proves"/>), or if it is a leader's response from
-    /// a member known under another ID. Without such history the response is accepted, even if two members respond as
-    /// the same leader: a wrong guess would report a healthy leader as down. The first response of either as a follower
-    /// corrects this.</summary>
+    /// <summary>Returns the name of the member that really sent a response, or null if the polled member did. In doubt
+    /// the response is accepted, even if two members respond as the same leader: a wrong guess would report a healthy
+    /// leader as down. The first response of either as a follower corrects this.</summary>
     public static string? ForwardedFrom(ClusterSnapshot snapshot, int index, StatReading reading)
     {
-        var self = snapshot.Members[index];
-        var leads = reading.Raft.State == RaftState.Leader;
-        if (leads && Same(self.Address, reading.LeaderHost))
+        var polled = snapshot.Members[index];
+        if (reading.Raft.State == RaftState.Leader)
         {
-            return null;
+            return FindLeaderBehind(snapshot, polled, reading);
         }
-        if (leads && snapshot.Members.FirstOrDefault(member => Same(member.Address, reading.LeaderHost)) is { } leader)
-        {
-            return leader.Name;
-        }
-        if (leads && self.IsNodeIdProven && self.NodeId == reading.Raft.NodeId)
-        {
-            return null;
-        }
-        var holder = snapshot.Members.FirstOrDefault(member =>
-            member != self
-            && member is { IsNodeIdProven: true, Reading: not null }
-            && member.NodeId == reading.Raft.NodeId
-            // Followers with the same ID but different terms belong to two clusters, so nothing was forwarded.
-            && (leads || member.Reading.Raft.Term == reading.Raft.Term)
-        );
-        if (holder is not null)
-        {
-            return holder.Name;
-        }
-        return leads && self.NodeId is { } known && known != reading.Raft.NodeId
-            ? reading.LeaderHost
-            : FindSameMember(snapshot, self, reading)?.Name;
+
+        // Followers with the same ID but different terms belong to two clusters, so nothing was forwarded.
+        var owner = FindOwnersOfNodeId(snapshot, polled, reading)
+            .FirstOrDefault(member => member.Reading!.Raft.Term == reading.Raft.Term);
+        return (owner ?? FindSameMember(snapshot, polled, reading))?.Name;
     }
 
-    /// <summary>Returns the member of which <paramref name="self"/> is a second address, or null. A follower's response
-    /// is never forwarded, so two addresses with the same response are one member. A leader's response is ambiguous if
-    /// an unidentified peer could have forwarded it: one on the same host, or one that is not replicating.</summary>
+    /// <summary>Returns the member of which <paramref name="polled"/> is a second address, or null. A follower's
+    /// response is never forwarded, so two addresses with the same response are one member.</summary>
     /// <param name="reading">The last response from this address, forwarded or not.</param>
-    public static MemberRecord? FindSameMember(ClusterSnapshot snapshot, MemberRecord self, StatReading? reading)
+    public static MemberRecord? FindSameMember(ClusterSnapshot snapshot, MemberRecord polled, StatReading? reading)
     {
-        if (reading?.Raft is not { } raft || self.NodeId is { } known && known != raft.NodeId)
+        if (reading?.Raft is not { } raft || HasOtherNodeId(polled, reading) || MayBeForwarded(snapshot, polled, raft))
         {
             return null;
         }
-        var other = snapshot.Members.FirstOrDefault(member =>
-            member != self
+        return snapshot.Members.FirstOrDefault(member =>
+            member != polled
             && member is { Up: true, Reading: { } own }
             && (own.Raft.NodeId, own.Raft.Term, own.Raft.State, own.LeaderHost)
                 == (raft.NodeId, raft.Term, raft.State, reading.LeaderHost)
         );
-        var mayForward =
-            raft.State == RaftState.Leader
-            && raft.Peers.Any(peer =>
-                snapshot.Members.All(member => member.NodeId != peer.Id)
-                && (peer.State != PeerState.Replicate || IsSameHost(peer.Host, self.Address))
-            );
-        return mayForward ? null : other;
     }
+
+    /// <summary>Returns the leader's name if the polled member has forwarded a leader's response, or null.</summary>
+    private static string? FindLeaderBehind(ClusterSnapshot snapshot, MemberRecord polled, StatReading reading)
+    {
+        // If leader_host is a configured address, that decides.
+        if (IsSameAddress(polled.Address, reading.LeaderHost))
+        {
+            return null;
+        }
+        if (snapshot.Members.FirstOrDefault(member => IsSameAddress(member.Address, reading.LeaderHost)) is { } leader)
+        {
+            return leader.Name;
+        }
+
+        // With DNS names, NAT or loopback, the node IDs of earlier responses decide.
+        if (polled.IsNodeIdProven && polled.NodeId == reading.Raft.NodeId)
+        {
+            return null;
+        }
+        if (FindOwnersOfNodeId(snapshot, polled, reading).FirstOrDefault() is { } owner)
+        {
+            return owner.Name;
+        }
+        return HasOtherNodeId(polled, reading) ? reading.LeaderHost : FindSameMember(snapshot, polled, reading)?.Name;
+    }
+
+    /// <summary>Returns the other members that have proven the response's node ID (<see cref="Proves"/>).</summary>
+    private static IEnumerable<MemberRecord> FindOwnersOfNodeId(
+        ClusterSnapshot snapshot,
+        MemberRecord polled,
+        StatReading reading
+    ) =>
+        snapshot.Members.Where(member =>
+            member != polled
+            && member is { IsNodeIdProven: true, Reading: not null }
+            && member.NodeId == reading.Raft.NodeId
+        );
+
+    private static bool HasOtherNodeId(MemberRecord polled, StatReading reading) =>
+        polled.NodeId is { } known && known != reading.Raft.NodeId;
+
+    /// <summary>Whether an unidentified peer could have forwarded a leader's response: a peer on the polled host, or
+    /// one that is not replicating.</summary>
+    private static bool MayBeForwarded(ClusterSnapshot snapshot, MemberRecord polled, RaftReading raft) =>
+        raft.State == RaftState.Leader
+        && raft.Peers.Any(peer =>
+            snapshot.Members.All(member => member.NodeId != peer.Id)
+            && (peer.State != PeerState.Replicate || IsSameHost(peer.Host, polled.Address))
+        );
 
     internal static string HostOf(string address) => address[..Math.Max(0, address.LastIndexOf(':'))];
 
@@ -84,9 +104,10 @@ public static class MemberIdentity
 
     /// <summary>Whether a response cannot have been forwarded: it is not a leader's response, or its leader_host is the
     /// member's own address.</summary>
-    public static bool Proves(MemberRecord self, StatReading reading) =>
-        reading.Raft.State is not (RaftState.Leader or RaftState.Unknown) || Same(self.Address, reading.LeaderHost);
+    public static bool Proves(MemberRecord polled, StatReading reading) =>
+        reading.Raft.State is not (RaftState.Leader or RaftState.Unknown)
+        || IsSameAddress(polled.Address, reading.LeaderHost);
 
-    internal static bool Same(string address, string leaderHost) =>
+    internal static bool IsSameAddress(string address, string leaderHost) =>
         string.Equals(address, leaderHost, StringComparison.OrdinalIgnoreCase);
 }

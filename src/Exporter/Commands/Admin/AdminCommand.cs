@@ -1,7 +1,6 @@
 using System.CommandLine.Parsing;
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Commands.Help;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Admin;
@@ -65,77 +64,13 @@ internal static class AdminCommand
             {
                 values.RefuseContradictions();
                 values.RefuseVariables(commandFlags.OfType<Option>());
-                var change = read(values, session.WriteError);
-                var options = flags.Read(values);
-                var isJson = flags.Json(values);
-                var loaded = flags.Clusters.LoadOne(values);
-                var exporter = flags.Exporters.Read(values, loaded.Config?.Links.Exporter ?? session.LocalExporter);
-                // With JSON output, command-line errors and warnings go into the JSON document too.
-                var (errors, warnings) = isJson
-                    ? (FlagValues.Take(values.Errors), FlagValues.Take(values.Warnings))
-                    : ([], []);
-                return async ct =>
-                {
-                    using var outputLines = new LineRecorder(session.Error);
-                    using var errorLines = new LineRecorder(session.Error);
-                    var writeSession = isJson
-                        ? session with
-                        {
-                            Out = outputLines,
-                            Error = errorLines,
-                            Ask = null,
-                        }
-                        : session;
-                    string? cluster = null;
-                    AdminOperation? operation = null;
-                    writeSession.Fail(warnings.Select(warning => $"warning: {warning}"));
-                    var exit = errors.IsEmpty
-                        ? await RunAsync(writeSession, loaded, exporter, ActAsync, ct)
-                        : writeSession.Fail(errors);
-                    if (isJson)
-                    {
-                        var outcome = exit switch
-                        {
-                            ExitCodes.Refused => "refused",
-                            ExitCodes.Undetermined => "cannotTell",
-                            ExitCodes.Unseen => "unseen",
-                            _ when operation is { WasNoOp: true } => "unchanged",
-                            _ => options is { DryRun: true } ? "planned" : "done",
-                        };
-                        new WriteDocument(
-                            CommandJson.AdminVersion,
-                            values.Parse.CommandResult.Command.Path,
-                            cluster,
-                            outcome,
-                            exit,
-                            outputLines.Lines,
-                            errorLines.Lines
-                        ).Print(session);
-                    }
-                    return exit;
-
-                    Task<int> ActAsync(ClusterView view, CancellationToken stop)
-                    {
-                        cluster = view.Cluster.Name;
-                        operation = new AdminOperation(
-                            writeSession,
-                            options!,
-                            loaded.Origin,
-                            change.Probe,
-                            change.NeedsList,
-                            subcommand => Call(values.Parse, subcommand)
-                        );
-                        return change.UnconditionalChecks is { } checks && operation.ReportRefusal(checks)
-                            ? Task.FromResult(ExitCodes.Refused)
-                            : operation.RunAsync(view, change.Plan, stop);
-                    }
-                };
+                return new WriteAction(read(values, session.WriteError), flags, values, session).RunAsync;
             }
         );
     }
 
     /// <summary>Resolves the cluster's addresses and runs the action on the cluster, or prints the error.</summary>
-    private static async Task<int> RunAsync(
+    public static async Task<int> RunAsync(
         AdminSession session,
         ConfigResult loaded,
         ExporterAddress? exporter,

@@ -1,4 +1,5 @@
 using ClustermgrExporter.Alerting.Evaluation;
+using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting.State;
 
@@ -11,46 +12,43 @@ internal static class SavedInput
 
     /// <summary>Returns the values of stateful recording rules for the state file; empty if no alert is
     /// active.</summary>
-    public static IEnumerable<SavedSample> GetSavedSamples(this ClusterRuleEvaluator evaluator) =>
-        from metric in evaluator.Active.Count == 0 ? [] : evaluator.Rules.SelfReferencing
-        from series in evaluator.Store.Find(metric)
-        let value = series.At(evaluator.Store.Times.Last)
-        where value is not null && double.IsFinite(value.Value)
-        select new SavedSample(metric, series.Labels.Pairs.ToDictionary(), value.Value);
+    public static IEnumerable<SavedSample> GetSavedSamples(this ClusterRuleEvaluator evaluator)
+    {
+        if (evaluator.Active.Count == 0)
+        {
+            yield break;
+        }
+        foreach (var metric in evaluator.Rules.SelfReferencing)
+        {
+            foreach (var series in evaluator.Store.Find(metric))
+            {
+                if (series.At(evaluator.Store.Times.Last) is { } value && double.IsFinite(value))
+                {
+                    yield return new(metric, series.Labels.Pairs.ToDictionary(), value);
+                }
+            }
+        }
+    }
 
     /// <summary>Returns the sample history for the state file; empty if no alert is active. With this history, a
     /// restart looks to the rules like a few failed scrapes.</summary>
     public static IEnumerable<SavedSeries> GetSavedSeries(this ClusterRuleEvaluator evaluator)
     {
-        var active = evaluator
-            .Active.Select(alert => (alert.Rule, Condition: alert.Labels["condition"]))
-            .Distinct()
-            .SelectMany(alert =>
-                evaluator.Rules.GetChain(
-                    alert.Rule,
-                    other =>
-                        alert.Condition.Length == 0
-                        || other.Labels.All(label => label.Key != "condition" || label.Value == alert.Condition)
-                )
-            )
-            .ToHashSet();
-        if (active.Count == 0)
+        var rules = FindRulesOfActiveAlerts(evaluator);
+        if (rules.Count == 0)
         {
-            return [];
+            yield break;
         }
-        var past = active
-            .SelectMany(rule => rule.Reads)
-            .Where(read => read.NeedsHistory)
-            .Select(read => read.Metric)
-            .ToHashSet(StringComparer.Ordinal);
-        return active
-            .SelectMany(rule => rule.Metrics)
-            .Concat(evaluator.Rules.LongLookbackMetrics)
-            .Distinct()
-            .SelectMany(metric =>
-                evaluator.Store.Find(metric).Select(series => SavedSeries.Create(metric, series, evaluator.Store.Times))
-            )
-            .Select(saved => saved.Runs.Length <= MaxPastRuns || past.Contains(saved.Metric) ? saved : saved.Latest());
+        var reads = rules.SelectMany(rule => rule.Reads);
+        var withHistory = reads.Where(read => read.NeedsHistory).Select(read => read.Metric).ToHashSet();
+        foreach (var metric in rules.SelectMany(rule => rule.Metrics).Union(evaluator.Rules.LongLookbackMetrics))
+        {
+            foreach (var series in evaluator.Store.Find(metric))
+            {
+                var saved = SavedSeries.Create(metric, series, evaluator.Store.Times);
+                yield return saved.Runs.Length <= MaxPastRuns || withHistory.Contains(metric) ? saved : saved.Latest();
+            }
+        }
     }
 
     public static void RestoreSample(this ClusterRuleEvaluator evaluator, SavedSample saved, int sample)
@@ -60,4 +58,23 @@ internal static class SavedInput
             evaluator.Store.Add(saved.Metric, evaluator.InternLabels([.. saved.Labels]), sample, saved.Value);
         }
     }
+
+    /// <summary>Returns the rules of the pending and firing alerts, and the recording rules that they read.</summary>
+    private static HashSet<Rule> FindRulesOfActiveAlerts(ClusterRuleEvaluator evaluator)
+    {
+        HashSet<Rule> rules = [];
+        foreach (
+            var (rule, condition) in evaluator
+                .Active.Select(alert => (alert.Rule, alert.Labels["condition"]))
+                .Distinct()
+        )
+        {
+            rules.UnionWith(evaluator.Rules.GetChain(rule, record => !IsForOtherCondition(record, condition)));
+        }
+        return rules;
+    }
+
+    /// <summary>Several rules record the same metric, each for one condition.</summary>
+    private static bool IsForOtherCondition(Rule record, string condition) =>
+        condition.Length > 0 && record.Labels.Any(label => label.Key == "condition" && label.Value != condition);
 }

@@ -34,7 +34,7 @@ internal static class StatusDocument
         var leader = analysis.Storage.LeaderStat;
         // List each alert once: firing alerts with their text, and pending alerts with the time until they fire.
         // Distant tickets are left to the findings, which fold them into one line.
-        var distant = status.DistantTickets;
+        var distant = status.GetDistantTickets();
         var grid = (alerts?.Of(snapshot.Cluster) ?? [])
             .Where(listed => !distant.Any(listed.Is))
             .Where(listed => listed.FiresAt is not null || !status.Alerts.Any(listed.Is))
@@ -129,7 +129,7 @@ internal static class StatusDocument
 
     private static ReportTable Findings(ClusterStatus status, Func<Alert, bool> isShown, bool showsSince)
     {
-        ImmutableArray<Alert> distant = status.DistantTickets.Where(isShown).ToList() is { Count: > 1 } tickets
+        ImmutableArray<Alert> distant = status.GetDistantTickets().Where(isShown).ToList() is { Count: > 1 } tickets
             ? [.. tickets]
             : [];
         var rows = status

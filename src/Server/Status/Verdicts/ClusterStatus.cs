@@ -14,17 +14,16 @@ namespace ClustermgrExporter.Status.Verdicts;
 [JsonConverter(typeof(NeverSerialized))]
 internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Fault = null)
 {
-    private Lazy<ImmutableArray<Alert>>? _alerts;
+    private Lazy<ImmutableArray<Alert>>? _linkedAlerts;
 
-    /// <summary>A copy links its alerts again, because it may have another analysis.</summary>
+    /// <summary>The constructor that <c>with</c> calls. It does not copy the linked alerts, because the copy may get
+    /// another analysis.</summary>
     private ClusterStatus(ClusterStatus original)
     {
-        (Analysis, Fault, Evaluated, Tickets) = (
-            original.Analysis,
-            original.Fault,
-            original.Evaluated,
-            original.Tickets
-        );
+        Analysis = original.Analysis;
+        Fault = original.Fault;
+        Evaluated = original.Evaluated;
+        Tickets = original.Tickets;
     }
 
     /// <summary>The result of the last evaluation of the alert rules; null before the first.</summary>
@@ -38,7 +37,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
 
     /// <summary>The pending and firing alerts, worst first. Empty until every member has been polled, because partial
     /// data would look like a failure.</summary>
-    public ImmutableArray<Alert> Alerts => IsEvaluated ? (_alerts ??= new(() => Evaluated!.Link(Analysis))).Value : [];
+    public ImmutableArray<Alert> Alerts => IsEvaluated ? LinkAlerts() : [];
 
     public ClusterVerdict Verdict => ClusterVerdict.FromStatus(this);
 
@@ -50,43 +49,33 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     public AlertCounts Counts => AlertCounts.Of(Alerts.Select(alert => (alert.IsPage, alert.IsFiring)));
 
     /// <summary>Whether somebody is being woken for a fault that is not over, or clients are at risk.</summary>
-    public bool IsCritical =>
-        !IsOver
-        && (
-            Incidents is [{ IsUrgent: true }, ..]
-            || (
-                Alerts.Any(alert => alert is { IsPage: true, IsFiring: true, IsTestPage: false })
-                && Incidents is not [{ IsOver: true }]
-            )
-        );
+    public bool IsCritical
+    {
+        get
+        {
+            if (IsOver)
+            {
+                return false;
+            }
+            var isUrgent = Incidents is [{ IsUrgent: true }, ..];
+            var isOnlyIncidentOver = Incidents is [{ IsOver: true }];
+            return isUrgent || (HasFiringPage && !isOnlyIncidentOver);
+        }
+    }
 
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
-    public bool IsOver =>
-        Incidents.IsEmpty
-        && Alerts.Where(alert => alert.IsFiring).ToList() is { Count: > 0 } firing
-        && firing.TrueForAll(alert =>
-            alert.FiredAt is not null
-            && (
-                alert.Condition is { } condition
-                    ? Analysis.Diagnosis.GetState(condition) == ConditionState.No
-                    : alert.Page is { State: PageState.Recovering or PageState.Resolved }
-            )
-        );
+    public bool IsOver => Incidents.IsEmpty && Firing.Any() && Firing.All(IsFaultGone);
 
     public int Urgency => Counts.GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact, IsOver);
 
-    public IEnumerable<Alert> GetPages(Incident incident) =>
-        Alerts.Where(alert => alert.IsPage && alert.Incident == incident);
-
     private bool IsEvaluated => Snapshot.PolledOnce && Evaluated is not null;
 
-    /// <summary>Ticket alerts that are hours from firing and belong to no incident. Views collapse them.</summary>
-    public ImmutableArray<Alert> DistantTickets =>
-        [
-            .. Alerts.Where(alert =>
-                !alert.IsPage && alert.IsLongPending(Snapshot.WallClockAt) && alert.Incident is null
-            ),
-        ];
+    private IEnumerable<Alert> Firing => Alerts.Where(alert => alert.IsFiring);
+
+    private bool HasFiringPage => Firing.Any(alert => alert.IsPage && !alert.IsTestPage);
+
+    public IEnumerable<Alert> GetPages(Incident incident) =>
+        Alerts.Where(alert => alert.IsPage && alert.Incident == incident);
 
     /// <param name="isPreview">True for a provisional result, which leaves the tickets as they are.</param>
     public ClusterStatus WithAlerts(AlertList alerts, bool isPreview) =>
@@ -96,35 +85,21 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
             Tickets = isPreview ? Tickets : Ticket.From(alerts, Tickets, Snapshot.At),
         };
 
-    /// <summary>Summarizes tickets, as in "3 tickets pending, due in 23 h or more: TaskSwitchOff (…)".</summary>
-    public Message DescribeDistant(ImmutableArray<Alert> tickets) =>
-        UiMessages.DistantTickets(
-            Message.ForCount(tickets.Length, "ticket", Pluralizer.Count(tickets.Length, "ticket")),
-            Math.Round((tickets.Min(ticket => ticket.FiresAt)!.Value - Snapshot.WallClockAt).TotalHours),
-            string.Join(
-                ", ",
-                tickets
-                    .GroupBy(ticket => ticket.Name, ticket => ticket.Subject)
-                    .Select(same =>
-                        $"{same.Key} ({string.Join(", ", same)})".Replace(" ()", "", StringComparison.Ordinal)
-                    )
-            )
-        );
-
-    /// <summary>Returns an alert's text without the incident's title and remediation, which are shown
-    /// separately.</summary>
-    public string GetDetail(Alert alert)
+    private ImmutableArray<Alert> LinkAlerts()
     {
-        if (
-            alert.Condition is { } own
-            && Analysis.FindOwnIncident(own) is { } incident
-            && alert.IncidentTitle == incident.Title
-        )
+        _linkedAlerts ??= new(() => Evaluated!.Link(Analysis));
+        return _linkedAlerts.Value;
+    }
+
+    /// <summary>Whether a firing alert only waits to resolve.</summary>
+    private bool IsFaultGone(Alert alert)
+    {
+        if (alert.FiredAt is null)
         {
-            return Analysis.Diagnosis.Holding.FirstOrDefault(own.IsSameAs)?.Text ?? "";
+            return false;
         }
-        return alert is { Page: { } page, Incident: not null }
-            ? $"{PageText.Create(page, Analysis.Snapshot).Title}."
-            : alert.Sentence;
+        return alert.Condition is { } condition
+            ? Analysis.Diagnosis.GetState(condition) == ConditionState.No
+            : alert.Page is { State: PageState.Recovering or PageState.Resolved };
     }
 }
