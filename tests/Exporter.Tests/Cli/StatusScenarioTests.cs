@@ -268,7 +268,7 @@ public sealed class StatusScenarioTests
     [Fact]
     public void TicketAboutTheExporterDoesNotMakeTheClusterUnhealthy()
     {
-        var report = Healthy() with { Alerts = Alert("RulesOutdated", Alert.AllClusters, "warning") };
+        var report = Healthy() with { Alerts = Alert("RulesOutdated", "all clusters", "warning") };
         Assert.Equal(ExitCodes.Done, new ExitRule(Severity.Ticket).GetCode(report));
         Assert.Equal("healthy", report.Verdict.Text);
     }

@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Tests.Cli;
+using ClustermgrExporter.Web.Html;
 using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Web;

@@ -4,7 +4,7 @@ using ClustermgrExporter.Formatting;
 namespace ClustermgrExporter.Status.Verdicts;
 
 /// <summary>How the status page and the <c>status</c> command shorten a cluster's list of alerts.</summary>
-internal static class AlertTexts
+internal static class AlertSummaries
 {
     /// <summary>Returns the tickets that are hours from firing and belong to no incident.</summary>
     public static ImmutableArray<Alert> GetDistantTickets(this ClusterStatus status) =>
