@@ -1,6 +1,5 @@
-## What both profiles use: annotation texts and records. This is the first part of ../clustermgr.rules.yaml.
+## The annotation texts and records that the tickets and the classic pages use.
 ## Prometheus rejects the key "anchors", so the generated file defines each anchor where it is first used.
-## After a change, run: UPDATE_GOLDEN=1 tests/only.sh GeneratedRulesTests
 anchors:
 - &runbook '{{ or $externalLabels.docs_url (printf "clustermgr:url and on (job, instance) clustermgr_up{cluster=%q} or on () clustermgr:url or vector(0)" $labels.cluster | query | first | label "url") }}/runbooks.md?cluster={{ $labels.cluster | urlquery }}#clustermgr{{ or $labels.alertname $labels.condition | reReplaceAll "^Clustermgr|_" "" | toLower }}'
 - &dashboard '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}{{ else }}{{ with printf "clustermgr:url and on (job, instance) clustermgr_up{cluster=%q}" $labels.cluster | query }}{{ . | first | label "url" }}/?cluster={{ $labels.cluster | urlquery }}{{ end }}{{ end }}'
@@ -203,4 +202,3 @@ groups:
       or 0 * cluster_page:clustermgr_page:seen and on (cluster, exported_cluster) clustermgr_condition{condition="cluster_blind"} == 0
         unless on (cluster, exported_cluster) last_over_time(clustermgr_command_info[2m])
 
-## classic-pages.yaml continues this group.

@@ -1,6 +1,5 @@
 ## The tickets of both profiles, and the two alerts that test the classic pipeline: TestPage and Watchdog.
-## This is the third part of ../clustermgr.rules.yaml, and uses the records and anchors of shared.yaml.
-## After a change, run: UPDATE_GOLDEN=1 tests/only.sh GeneratedRulesTests
+## They use the records and anchors of shared.yaml. After a change, run tests/regenerate.sh.
 - name: clustermgr-tickets
   interval: 30s
   rules:

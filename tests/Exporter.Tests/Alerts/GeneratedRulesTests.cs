@@ -1,40 +1,34 @@
 namespace ClustermgrExporter.Tests.Alerts;
 
+/// <summary>If one of these tests fails, edit the file in alerts/source, and run tests/regenerate.sh.</summary>
 public sealed class GeneratedRulesTests
 {
-    private const string File = "alerts/clustermgr-compact.rules.yaml";
-
-    /// <summary>To change the rule of all pages, edit the first, and run this test with UPDATE_GOLDEN=1.</summary>
     [Fact]
-    public void EachPageIsACopyOfTheFirst()
+    public async Task EachPageIsACopyOfTheFirst()
     {
-        var text = AlertFiles.Text(File);
-        var pages = Regex.Match(text, @"(?s)(?<rule>  - alert: .*?annotations: )&page.*?\n\n(?<copies>.*\*page\n\n)");
-        var copies =
-            from name in Enum.GetNames<PageKind>().Except([nameof(PageKind.QuorumDown)]).Append("TestPage")
-            select pages
-                .Groups["rule"]
-                .Value.Replace("QuorumDown", name)
-                .Replace("quorum_down", LabelNames.ToSnakeCase(name))
-                .Replace("[15m]", name == "TestPage" ? "[2m]" : "[15m]") + "*page\n\n";
+        var generated = await GenerateAsync("compact.yaml");
 
-        GoldenFile.AssertMatches(File, text.Replace(pages.Groups["copies"].Value, string.Concat(copies)));
+        Assert.Equal(generated, RuleProfile.Compact.ReadRules());
+        Assert.All(
+            Enum.GetNames<PageKind>(),
+            name =>
+                Assert.Matches($@"alert: Clustermgr{name}\n[^""]*""{LabelNames.ToSnakeCase(name)}""", generated)
+        );
     }
 
-    /// <summary>Comments that begin with ## are for the readers of the sources only.</summary>
     [Fact]
-    public void TheClassicFileIsGeneratedFromItsSources()
+    public async Task TheClassicFileIsGeneratedFromItsSources() =>
+        Assert.Equal(await GenerateAsync("classic.yaml"), RuleProfile.Classic.ReadRules());
+
+    private static async Task<string> GenerateAsync(string source)
     {
-        string[] parts = ["shared", "classic-pages", "tickets"];
-        var sources = string.Concat(parts.Select(part => AlertFiles.Text($"alerts/source/{part}.yaml")));
-        var anchorsAndRules = Regex.Replace(sources, "(?m)^##.*\n", "").Split("\n\n", 2);
-
-        var rules = anchorsAndRules[1];
-        foreach (Match anchor in Regex.Matches(anchorsAndRules[0], @"(?m)(?<=^- )&(?<name>\w+).*(\n .*)*"))
-        {
-            rules = new Regex($@"(?m)\*{anchor.Groups["name"]}$").Replace(rules, _ => anchor.Value, count: 1);
-        }
-
-        GoldenFile.AssertMatches(AlertFiles.Rules, rules);
+        var (exit, output) = await ExternalTool.RunAsync(
+            "sh",
+            ["-c", "cd \"$0\" && awk -f generate.awk \"$1\"", AlertFiles.InRepository("alerts/source"), source],
+            null,
+            TestContext.Current.CancellationToken
+        );
+        Assert.True(exit == 0, output);
+        return output;
     }
 }

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Metrics.Classic;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Status.Verdicts;
@@ -18,14 +19,20 @@ internal static class CompactRules
         select $"{level}:clustermgr_{name}",
     ];
 
-    /// <summary>The compact rules deliver tickets, but do not decide them. So an exporter that evaluates them also
-    /// needs the built-in ticket rules.</summary>
-    public static IEnumerable<Rule> SelectTickets(AlertRules classic, List<Rule> compact, string severity) =>
-        from rule in classic.All
+    private static readonly string[] TicketSources = ["shared.yaml", "scheduler-down.yaml", "tickets.yaml"];
+
+    /// <summary>The compact rules deliver tickets, but do not decide them. The exporter does, by these rules.</summary>
+    public static string ReadTickets() => string.Concat(TicketSources.Select(file => EmbeddedFile.Read(file)));
+
+    public static AlertRules ParseTickets(string text) => AlertRules.Parse(text, "tickets.yaml");
+
+    /// <summary>Selects the rules that an exporter evaluates in addition to the compact ones.</summary>
+    public static IEnumerable<Rule> SelectTickets(AlertRules tickets, List<Rule> compact, string severity) =>
+        from rule in tickets.All
         where !compact.Exists(own => own.Name == rule.Name)
         where
             rule.IsAlert
-                ? rule.Traits.IsDeliveredAsTicket(classic.GetSeverity(rule.Severity))
+                ? rule.Traits.IsDeliveredAsTicket(tickets.GetSeverity(rule.Severity))
                 : !ClassicPages.IsOwnRecord(rule)
         select rule with
         {

@@ -14,7 +14,7 @@ internal sealed partial class RuleEditor(
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(30);
 
     /// <summary>With the compact profile, the exporter decides the tickets by these rules.</summary>
-    private readonly RuleFile _classic = RuleFile.Parse(RuleProfile.Classic.ReadRules());
+    private readonly RuleFile _tickets = RuleFile.Parse(CompactRules.ReadTickets());
 
     private readonly HashSet<string> _dropped = [];
 
@@ -29,19 +29,19 @@ internal sealed partial class RuleEditor(
         field ??=
             profile == RuleProfile.Compact
                 ? RuleFile.Parse(
-                    RuleProfile.Compact.ReadRules() + (AddsWatchdog ? $"\n{_classic.Get("Watchdog").Text}" : "")
+                    RuleProfile.Compact.ReadRules() + (AddsWatchdog ? $"\n{_tickets.Get("Watchdog").Text}" : "")
                 )
-                : _classic;
+                : RuleFile.Parse(RuleProfile.Classic.ReadRules());
 
     public static bool IsSeverity(string text) => SeverityText().IsMatch(text);
 
     /// <summary>Whether the name is that of a ticket which Prometheus only delivers.</summary>
     private bool IsTicket(string name) =>
         profile == RuleProfile.Compact
-        && _classic.Find(name) is { } alert
+        && _tickets.Find(name) is { } alert
         && AlertTraits.Of(alert) is { NeedsPrometheus: false, IsAboutExporter: false } traits
         && traits.IsDeliveredAsTicket(
-            _classic.Get(alert).Severity == RuleProfile.Classic.PageSeverity ? Severity.Page : Severity.Ticket
+            _tickets.Get(alert).Severity == RuleProfile.Classic.PageSeverity ? Severity.Page : Severity.Ticket
         );
 
     /// <summary>Whether the change leaves the rules of Prometheus as they are.</summary>
@@ -49,7 +49,7 @@ internal sealed partial class RuleEditor(
 
     public AlertRules ParseTickets() =>
         new(
-            from rule in AlertRules.Parse($"{_classic}", RuleProfile.Classic.File).All
+            from rule in CompactRules.ParseTickets($"{_tickets}").All
             where !rule.IsAlert || IsTicket(rule.Name)
             select rule with
             {
@@ -64,10 +64,10 @@ internal sealed partial class RuleEditor(
         {
             return;
         }
-        var file = IsTicket(change.Alert) ? _classic : Rules;
+        var file = IsTicket(change.Alert) ? _tickets : Rules;
         if (file.Find(change.Alert) is not { } alert)
         {
-            var known = Rules.Alerts.Concat(_classic.Alerts.Where(IsTicket));
+            var known = Rules.Alerts.Concat(_tickets.Alerts.Where(IsTicket));
             var hint = WordSuggestion.Hint(change.Alert, known, "the runbooks list them all");
             fail(change, $"{change.Origin.Split(' ')[0]}: there is no alert {Quoted.From(change.Alert)}{hint}");
             return;

@@ -1,5 +1,6 @@
-## The second part of ../clustermgr.rules.yaml. It continues the last group of shared.yaml.
-## These pages are frozen: add no alert here.
+## The source of ../clustermgr.rules.yaml. After a change, run tests/regenerate.sh.
+## include shared.yaml
+## These pages continue the last group of shared.yaml. They are frozen: add no alert here.
   # After a lost quorum, members report no space for up to 6 minutes. That is not a new outage, unless all clients fail.
   - record: cluster:clustermgr_quorum_aftermath:bool
     expr: |
@@ -192,13 +193,7 @@
       <<: *condition
       command: *volumes
 
-  - alert: ClustermgrSchedulerLeaderDown
-    expr: cluster:clustermgr_condition:best{condition="scheduler_leader_down"} == 1
-    for: 2m
-    keep_firing_for: 90s
-    labels: { severity: page }
-    annotations: *condition
-
+## include scheduler-down.yaml
   - alert: ClustermgrRepairOffWithBrokenDisks
     expr: cluster:clustermgr_condition:best{condition="repair_off_with_broken_disks"} == 1
     for: 15m
@@ -424,3 +419,4 @@
   - record: cluster_member:clustermgr_raft_has_leader:max
     expr: max by (cluster, exported_cluster, member) (last_over_time(clustermgr_raft_has_leader[1m]))
 
+## include tickets.yaml
