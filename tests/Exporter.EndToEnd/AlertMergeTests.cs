@@ -18,7 +18,7 @@ public sealed class AlertMergeTests
             Ct
         );
         using var http = new HttpClient { BaseAddress = real.Url };
-        var fake = new PretendedAlertmanager(TimeProvider.System);
+        var fake = new FakeAlertmanager(TimeProvider.System);
         var now = DateTimeOffset.FromUnixTimeSeconds(DateTimeOffset.UtcNow.ToUnixTimeSeconds());
         var random = new Random(1);
         int[] hours = [-4, -3, -2, -1, 1, 2, 3];

@@ -61,8 +61,8 @@ public sealed class CliDocumentTests
     [MemberData(nameof(RehearseLines))]
     public async Task DocumentedRehearseExampleStartsAndExitsCleanlyOnSigint(string line)
     {
-        using var alertmanager = new FakeAlertmanager();
-        line = line.Replace("http://127.0.0.1:9093", alertmanager.Root.ToString(), StringComparison.Ordinal);
+        using var alertmanager = new StubServer(body: "[]");
+        line = line.Replace("http://127.0.0.1:9093", alertmanager.Url.ToString(), StringComparison.Ordinal);
         string[] served = line.Contains("--alertmanager.url", StringComparison.Ordinal)
             ? []
             : ["--web.listen-address=127.0.0.1:0"];
@@ -86,12 +86,12 @@ public sealed class CliDocumentTests
     [MemberData(nameof(AlertingLines))]
     public async Task DocumentedAlertingExampleDeliversATestAlert(string line)
     {
-        using var alertmanager = new FakeAlertmanager();
+        using var alertmanager = new StubServer(body: "[]");
         using var folder = new TempFolder();
         var file = folder.Write(
             "exporter.yaml",
             $"clusters: [{{ name: a, members: ['http://127.0.0.1:1'] }}]\n"
-                + $"alerting: {{ alertmanagers: [{{ url: '{alertmanager.Root}' }}] }}\n"
+                + $"alerting: {{ alertmanagers: [{{ url: '{alertmanager.Url}' }}] }}\n"
         );
         var (exit, output, error) = await ExporterProcess.RunAsync(
             line.Replace("exporter.yaml", file, StringComparison.Ordinal).Split(' ')[1..],

@@ -302,29 +302,20 @@ public sealed class DoctorTests
     [InlineData("test-page", "rule-engine")]
     public async Task AServerThatAsksForATenantGetsItFromTheAdvisedFlag(string command, string server)
     {
-        string? tenant = null;
-        await using var mimir = await LoopbackServer.StartAsync(
-            async context =>
-            {
-                tenant = context.Request.Headers["X-Scope-OrgID"];
-                context.Response.StatusCode = 401;
-                await context.Response.Body.WriteAsync("no org id"u8.ToArray());
-            },
-            Ct
-        );
+        using var mimir = new StubServer(401, "no org id");
         string[] arguments =
         [
             command,
             "--clustermgr.url=http://127.0.0.1:1",
             "--exporter=http://127.0.0.1:1",
-            $"--{server}={mimir.Root}",
+            $"--{server}={mimir.Url}",
         ];
 
         var refused = await ExporterProcess.RunAsync(arguments, Ct);
         await ExporterProcess.RunAsync([.. arguments, $"--{server}.org-id=storage"], Ct);
 
         Assert.Contains($"give --{server}.org-id=TENANT", refused.Output, StringComparison.Ordinal);
-        Assert.Equal("storage", tenant);
+        Assert.Equal("storage", mimir.Requests.Last().Headers!["X-Scope-OrgID"].Single());
     }
 
     internal static string Attach(AlertmanagerProcess alertmanager) =>

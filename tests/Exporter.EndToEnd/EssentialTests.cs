@@ -75,9 +75,9 @@ public sealed class EssentialTests(Chromium chromium)
     {
         Assert.SkipUnless(hasOpenSsl || Environment.IsPrivilegedProcess, "hiding OpenSSL from a process needs root");
         await using var clusters = new NamedClusters("prod");
-        using var alertmanager = new FakeAlertmanager();
+        using var alertmanager = new StubServer(body: "[]");
         using var folder = new TempFolder();
-        var url = alertmanager.Root.ToString().TrimEnd('/');
+        var url = alertmanager.Url.ToString().TrimEnd('/');
         var file = folder.Write(
             "exporter.yaml",
             $"timeout: 20s\npoll_interval: 25s\n{clusters.Yaml}alerting:\n  alertmanagers: [{{ url: {url} }}]\n  when: always\n"

@@ -141,16 +141,9 @@ public sealed class StatusTests
     public async Task StatusSaysThatTheExporterRequiresALogin()
     {
         await using var cluster = Started();
-        await using var exporter = await LoopbackServer.StartAsync(
-            context =>
-            {
-                context.Response.StatusCode = 401;
-                return Task.CompletedTask;
-            },
-            Ct
-        );
+        using var exporter = new StubServer(401);
 
-        var result = await ExporterProcess.RunAsync(["status", .. cluster.Flags, $"--exporter={exporter.Root}"], Ct);
+        var result = await ExporterProcess.RunAsync(["status", .. cluster.Flags, $"--exporter={exporter.Url}"], Ct);
 
         Assert.Contains("requires a valid login", result.Output, StringComparison.Ordinal);
     }

@@ -65,11 +65,13 @@ public sealed class RunningExporterTests
     public async Task ReloadThatFailsHalfwayKeepsTheOldAlertingConfiguration()
     {
         var time = new FakeTimeProvider();
-        var registry = new ClusterRegistry(
-            cluster => cluster.Name == "b" ? throw new InvalidDataException("ca.pem is gone") : new HttpClientHandler(),
+        var registry = new TestExporter(
             time,
-            _log.Logger
-        );
+            cluster => cluster.Name == "b" ? throw new InvalidDataException("ca.pem is gone") : new HttpClientHandler()
+        )
+        {
+            Log = _log.Logger,
+        }.Registry;
         await using var config = new ActiveConfig(Config("a"), registry, Limit, time, _log.Logger);
         await config.StartAsync(null);
         var applied = new List<AlertingConfig?>();
@@ -99,7 +101,7 @@ public sealed class RunningExporterTests
         using var folder = new TempFolder();
         var file = folder.Write("clusters.yaml", "clusters: []");
         var time = new FakeTimeProvider();
-        var registry = new ClusterRegistry(_ => new HttpClientHandler(), time, _log.Logger);
+        var registry = new TestExporter(time, _ => new HttpClientHandler()) { Log = _log.Logger }.Registry;
         ConfigResult Read(string cluster) =>
             new(Config(cluster) with { ClusterFiles = [file] }, [], []) { Reload = () => Read(cluster) };
         await using var config = new ActiveConfig(Read("old").Config!, registry, Limit, time, _log.Logger);

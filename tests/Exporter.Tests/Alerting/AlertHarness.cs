@@ -35,7 +35,7 @@ internal sealed class AlertHarness : IDisposable
     /// <param name="folder">Directory of the state file. If null, no state is saved.</param>
     /// <param name="received">Receives the alerts.</param>
     /// <param name="wall">Wall-clock time at which the exporter starts.</param>
-    public AlertHarness(ReceivedAlerts received, DateTimeOffset wall, string? folder = null, string rules = Rule)
+    public AlertHarness(SendLog received, DateTimeOffset wall, string? folder = null, string rules = Rule)
     {
         Told = received;
         received.Forget([]);
@@ -54,7 +54,7 @@ internal sealed class AlertHarness : IDisposable
         }
     }
 
-    public ReceivedAlerts Told { get; }
+    public SendLog Told { get; }
 
     /// <summary>Wall-clock time, which a test may change.</summary>
     public DateTimeOffset Wall { get; set; }
@@ -92,7 +92,7 @@ internal sealed class AlertHarness : IDisposable
         _sending.SetScraped(sends ? null : now);
         _cluster.Site = SiteGlobals.Create(Config, new("http://exporter:19998/"));
         Shown = _cluster.Listing.GetResult(_cluster.Active, at, Wall).Alerts;
-        Told.Receive(
+        Told.Send(
             [
                 .. _sending.GetMessages(
                     _cluster,

@@ -26,7 +26,7 @@ public sealed class AlertmanagerClientTests
         bool retriable
     )
     {
-        await using var server = RawServer.Always(RawServer.Response(status, body));
+        using var server = new StubServer(status, body);
         using var sender = Create(server.Url);
 
         var delivery = await sender.SendAsync([Message()], Ct);
@@ -40,7 +40,7 @@ public sealed class AlertmanagerClientTests
     [Fact]
     public async Task DeliveryFailsWhenTheResponseIsAnHtmlPage()
     {
-        await using var server = RawServer.Always(RawServer.Response(200, "\n<!doctype html><title>Log in</title>"));
+        using var server = new StubServer(200, "\n<!doctype html><title>Log in</title>");
         using var sender = Create(server.Url);
 
         var delivery = await sender.SendAsync([Message()], Ct);
@@ -61,7 +61,7 @@ public sealed class AlertmanagerClientTests
     [InlineData("Mon, 30 Nov 2026 00:00:29 GMT", "")]
     public async Task DeliveryWarnsAboutClockSkewToAlertmanager(string date, string warning)
     {
-        await using var server = RawServer.Always(RawServer.Response(200, "", $"Date: {date}\r\n"));
+        using var server = new StubServer(200, "", ("Date", date));
         using var sender = Create(server.Url);
 
         var delivery = await sender.SendAsync([Message()], Ct);

@@ -2,7 +2,8 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>Sends alerts to a fake Alertmanager that works or fails, on a clock that the test advances.</summary>
+/// <summary>Sends alerts to servers that drop connections, stall or change their address, on a clock that the test
+/// advances.</summary>
 public sealed class AlertmanagerSenderTests
 {
     private readonly FakeTimeProvider _time = new(AlertHarness.Start);

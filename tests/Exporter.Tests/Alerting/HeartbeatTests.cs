@@ -7,16 +7,11 @@ public sealed class HeartbeatTests
     [Fact]
     public async Task TheHeartbeatStopsAfterFiveMinutesWithoutAlertmanagerAndReturnsWithIt()
     {
-        await using var deadMansSwitch = RawServer.Always(RawServer.Response(200, ""));
+        using var deadMansSwitch = new StubServer();
         var clock = new ManualClock();
-        var alertmanager = new PretendedAlertmanager(clock);
-        var log = new LoggerConfiguration().CreateLogger();
-        var telemetry = new ExporterTelemetry(() => new ConfigState(true, clock.GetUtcNow(), 0), () => null);
-        var registry = new ClusterRegistry(_ => throw new InvalidOperationException(), clock, log);
-        await using var outbox = new AlertOutbox(
-            new(registry, new(telemetry, clock), telemetry, new(), clock, log) { Connect = alertmanager.Connect },
-            file: null
-        );
+        var alertmanager = new FakeAlertmanager(clock);
+        var exporter = new TestExporter(clock) { ConnectAlertmanager = alertmanager.Connect };
+        await using var outbox = new AlertOutbox(exporter.AlertingServices, file: null);
         var config = new AlertingConfig
         {
             Alertmanagers = [new(new Uri("http://127.0.0.1:9093/"))],
@@ -28,13 +23,13 @@ public sealed class HeartbeatTests
         for (var minute = 0; minute < 16; minute++)
         {
             alertmanager.IsDown = minute is >= 7 and < 14;
-            var before = deadMansSwitch.Connections;
+            var before = deadMansSwitch.Requests.Count;
             for (var second = 0; second < 60; second += 10)
             {
                 outbox.Send([], 0, (60 * minute) + second, clock.GetUtcNow());
                 await Wait.UntilAsync(() => outbox.Idle.IsCompleted);
             }
-            beats += deadMansSwitch.Connections - before;
+            beats += deadMansSwitch.Requests.Count - before;
         }
 
         Assert.Equal("1111111" + "1111100" + "11", beats);

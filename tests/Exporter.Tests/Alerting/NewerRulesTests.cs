@@ -39,7 +39,7 @@ public sealed class NewerRulesTests
             Clusters = [Cli.StatusCliFixture.Config(cluster)],
             Rules = new("site.yaml", text),
         };
-        var alertmanager = new PretendedAlertmanager(clock);
+        var alertmanager = new FakeAlertmanager(clock);
         using var exporter = new ExploredExporter(config, cluster, clock, folder: null, alertmanager);
         for (var i = 0; i < 12; i++)
         {

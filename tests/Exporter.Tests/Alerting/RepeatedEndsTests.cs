@@ -4,14 +4,14 @@ namespace ClustermgrExporter.Tests.Alerting;
 /// was missing from its last notification.</summary>
 public sealed class RepeatedEndsTests
 {
-    private readonly ReceivedAlerts _received = new();
+    private readonly SendLog _sent = new();
 
     [Fact]
     public void ResolvedAlertIsResentFor15MinutesRegardlessOfItsEndsAt()
     {
         Play(second => second < 100 ? [Create("A", second)] : []);
 
-        var ends = _received.All.Where(sent => sent.Message.Resolved).Select(sent => sent.At).ToList();
+        var ends = _sent.All.Where(sent => sent.Message.Resolved).Select(sent => sent.At).ToList();
         Assert.InRange(ends[^1] - ends[0], TimeSpan.FromMinutes(14), TimeSpan.FromMinutes(15));
     }
 
@@ -26,7 +26,7 @@ public sealed class RepeatedEndsTests
             ]
         );
 
-        var batches = _received
+        var batches = _sent
             .All.Where(sent => (sent.At - AlertHarness.Start).TotalSeconds is >= 170 and < 1000)
             .CountBy(sent => sent.At);
         Assert.Equal([3], batches.Select(batch => batch.Value).Distinct());
@@ -45,7 +45,7 @@ public sealed class RepeatedEndsTests
     {
         for (var second = 0; second < 4000; second += 10)
         {
-            _received.Receive(firing(second), second, AlertHarness.Start.AddSeconds(second));
+            _sent.Send(firing(second), second, AlertHarness.Start.AddSeconds(second));
         }
     }
 }

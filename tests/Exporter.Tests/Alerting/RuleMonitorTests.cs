@@ -15,32 +15,22 @@ public sealed class RuleMonitorTests : IDisposable
     [Fact]
     public async Task HeartbeatStopsAndTheReasonIsReportedWhileRuleEvaluationFailsOrIsHung()
     {
-        await using var receiver = new RawServer(async connection =>
-        {
-            while (await connection.RequestAsync() is not null)
-            {
-                await connection.SendAsync(RawServer.Response(200, ""));
-            }
-        });
+        using var receiver = new StubServer();
         var config = new ExporterConfig { Clusters = [] };
-        var registry = new ClusterRegistry(_ => new HttpClientHandler(), _time, _log.Logger);
-        var telemetry = new ExporterTelemetry(ReadConfig, () => null);
-        using var monitor = new RuleMonitor(
-            config,
-            new(registry, new ExporterMetrics(telemetry, _time), telemetry, new NameResolver(), _time, _log.Logger),
-            null
-        );
+        var exporter = new TestExporter(_time) { Log = _log.Logger, ReadConfig = ReadConfig };
+        var telemetry = exporter.Telemetry;
+        using var monitor = new RuleMonitor(config, exporter.AlertingServices, null);
         await monitor.Prepare(config, new AlertingConfig { Alertmanagers = [], HeartbeatUrl = receiver.Url })();
         _fault = "no state";
         await monitor.StartAsync(Ct);
 
         await AdvanceUntilAsync(() => !_log.Lines.IsEmpty);
         Assert.Equal("no state", telemetry.Alerting.Failure);
-        Assert.Equal(0, receiver.Connections);
+        Assert.Empty(receiver.Requests);
         Assert.Contains("internal error", Assert.Single(_log.Lines), StringComparison.Ordinal);
 
         _fault = "";
-        await AdvanceUntilAsync(() => telemetry.Alerting.Failure.Length == 0 && receiver.Connections > 0);
+        await AdvanceUntilAsync(() => telemetry.Alerting.Failure.Length == 0 && !receiver.Requests.IsEmpty);
 
         // Suspending the whole machine makes all overdue timers fire at once, which must not count as a hung
         // evaluation.
@@ -57,9 +47,9 @@ public sealed class RuleMonitorTests : IDisposable
             await AdvanceUntilAsync(() =>
                 _log.Lines[^1].Contains("alert evaluation is stalled", StringComparison.Ordinal)
             );
-            var before = receiver.Connections;
+            var before = receiver.Requests.Count;
             _time.Advance(TimeSpan.FromMinutes(10));
-            Assert.Equal(before, receiver.Connections);
+            Assert.Equal(before, receiver.Requests.Count);
         }
         finally
         {

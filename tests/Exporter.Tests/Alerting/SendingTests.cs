@@ -7,9 +7,9 @@ public sealed class SendingTests : IDisposable
 {
     private readonly TempFolder _folder = new();
     private readonly RecordedLog _log = new();
-    private readonly ReceivedAlerts _received;
+    private readonly SendLog _sent;
 
-    public SendingTests() => _received = new() { Log = _log.Logger };
+    public SendingTests() => _sent = new() { Log = _log.Logger };
 
     public void Dispose() => _folder.Dispose();
 
@@ -21,17 +21,14 @@ public sealed class SendingTests : IDisposable
     [Fact]
     public void FiringAlertIsResentEveryMinuteAndResolvedAlertFor15Minutes()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start);
+        var harness = new AlertHarness(_sent, AlertHarness.Start);
         harness.Ticks(3, up: false);
-        Assert.Empty(_received.All);
+        Assert.Empty(_sent.All);
         Assert.Equal(AlertState.Pending, Assert.Single(harness.Active).State);
         harness.Ticks(13, up: false);
-        Assert.Equal(
-            ["00:00:40", "00:01:40", "00:02:40"],
-            _received.All.Select(sent => $"{sent.At - AlertHarness.Start}")
-        );
+        Assert.Equal(["00:00:40", "00:01:40", "00:02:40"], _sent.All.Select(sent => $"{sent.At - AlertHarness.Start}"));
         Assert.All(
-            _received.All,
+            _sent.All,
             sent =>
             {
                 Assert.Equal(TimeSpan.FromMinutes(4), sent.Message.EndsAt - sent.At);
@@ -45,23 +42,23 @@ public sealed class SendingTests : IDisposable
             }
         );
 
-        _received.All.Clear();
+        _sent.All.Clear();
         harness.Ticks(130, up: true);
-        Assert.Equal(16, _received.All.Count); // at once, and every minute for 15 minutes
-        Assert.All(_received.All, sent => Assert.True(sent.Message.Resolved));
-        Assert.Single(_received.All.Select(sent => sent.Message.EndsAt).Distinct());
-        Assert.Equal(_received.All[0].At, _received.All[0].Message.EndsAt);
+        Assert.Equal(16, _sent.All.Count); // at once, and every minute for 15 minutes
+        Assert.All(_sent.All, sent => Assert.True(sent.Message.Resolved));
+        Assert.Single(_sent.All.Select(sent => sent.Message.EndsAt).Distinct());
+        Assert.Equal(_sent.All[0].At, _sent.All[0].Message.EndsAt);
         Assert.Empty(harness.Active);
     }
 
     [Fact]
     public void StatusPageShowsTheSameSummaryAsTheSentAlert()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start);
+        var harness = new AlertHarness(_sent, AlertHarness.Start);
         harness.Ticks(5, up: false);
 
         Assert.Equal("m of a is down, eu1", Assert.Single(harness.Shown).Summary);
-        Assert.Equal("m of a is down, eu1", Assert.Single(_received.All).Message.Annotations.Single().Value);
+        Assert.Equal("m of a is down, eu1", Assert.Single(_sent.All).Message.Annotations.Single().Value);
     }
 
     /// <summary>The links must work without configuration, although the exporter's own series have no instance
@@ -74,9 +71,9 @@ public sealed class SendingTests : IDisposable
                   runbook_url: '{{ with $externalLabels.docs_url }}{{ . }}{{ end }}/runbooks.md#down'
                   dashboard_url: '{{ with query "up" }}http://{{ . | first | label "instance" }}/?cluster=a{{ end }}'
             """;
-        var harness = new AlertHarness(_received, AlertHarness.Start, rules: AlertHarness.Rule + Links);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, rules: AlertHarness.Rule + Links);
         harness.Ticks(5, up: false);
-        var annotations = Assert.Single(_received.All).Message.Annotations.ToDictionary();
+        var annotations = Assert.Single(_sent.All).Message.Annotations.ToDictionary();
         Assert.Equal("http://exporter:19998/runbooks.md#down", annotations["runbook_url"]);
         Assert.Equal("http://exporter:19998/?cluster=a", annotations["dashboard_url"]);
     }
@@ -84,12 +81,12 @@ public sealed class SendingTests : IDisposable
     [Fact]
     public void ResolutionIsNotSentForAnAlertThatWasNeverDelivered()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start);
+        var harness = new AlertHarness(_sent, AlertHarness.Start);
         harness.Ticks(3, up: false);
         harness.Ticks(50, up: true); // the alert was only pending
         harness.Ticks(9, up: false, sends: false);
         harness.Ticks(50, up: true); // the alert fired while Prometheus was responsible for sending
-        Assert.Empty(_received.All);
+        Assert.Empty(_sent.All);
     }
 
     /// <summary>When Prometheus takes over, it restarts the rule's "for" duration. The alert must keep firing until
@@ -97,20 +94,20 @@ public sealed class SendingTests : IDisposable
     [Fact]
     public void ExporterHandsFiringAlertsOverToPrometheusWhenScrapesResume()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start);
+        var harness = new AlertHarness(_sent, AlertHarness.Start);
         harness.Ticks(10, up: false);
-        Assert.NotEmpty(_received.All);
-        _received.All.Clear();
+        Assert.NotEmpty(_sent.All);
+        _sent.All.Clear();
         harness.Ticks(60, up: false, sends: false);
         // The alert is resent every minute for the rule's "for" (30 s), plus its lookback (1 min), plus 2 min.
-        Assert.Equal(3, _received.All.Count);
-        Assert.All(_received.All, sent => Assert.False(sent.Message.Resolved));
-        Assert.True(_received.All[^1].Message.EndsAt - AlertHarness.Start > TimeSpan.FromSeconds(100 + 30));
+        Assert.Equal(3, _sent.All.Count);
+        Assert.All(_sent.All, sent => Assert.False(sent.Message.Resolved));
+        Assert.True(_sent.All[^1].Message.EndsAt - AlertHarness.Start > TimeSpan.FromSeconds(100 + 30));
 
-        _received.All.Clear();
+        _sent.All.Clear();
         harness.Ticks(10, up: false); // scrapes stop again
-        Assert.Equal(2, _received.All.Count);
-        Assert.Equal(AlertHarness.Start.AddSeconds(40), _received.All[0].Message.StartsAt);
+        Assert.Equal(2, _sent.All.Count);
+        Assert.Equal(AlertHarness.Start.AddSeconds(40), _sent.All[0].Message.StartsAt);
     }
 
     [Fact]
@@ -120,7 +117,7 @@ public sealed class SendingTests : IDisposable
         for (var kill = 0; kill < Sweep.Choose(8, 100); kill++)
         {
             using var folder = new TempFolder();
-            var received = new ReceivedAlerts();
+            var received = new SendLog();
             var wall = AlertHarness.Start;
             var harness = new AlertHarness(received, AlertHarness.Start, folder.Path);
             var firesFrom = random.Next(1, 30);
@@ -163,7 +160,7 @@ public sealed class SendingTests : IDisposable
     [Fact]
     public void SavedAnnotationsAreSentUntilTheFirstPollAfterARestart()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(10, up: false);
         harness.Kill();
         var file = Path.Combine(_folder.Path, "alerts.json");
@@ -171,12 +168,12 @@ public sealed class SendingTests : IDisposable
             file,
             File.ReadAllText(file).Replace("m of a is down, eu1", "as it was told", StringComparison.Ordinal)
         );
-        _received.All.Clear();
-        harness = new AlertHarness(_received, harness.Wall.AddMinutes(3), _folder.Path); // longer than the lookback
+        _sent.All.Clear();
+        harness = new AlertHarness(_sent, harness.Wall.AddMinutes(3), _folder.Path); // longer than the lookback
         harness.Tick(up: null);
-        Assert.Equal("as it was told", Assert.Single(_received.All).Message.Annotations.Single().Value);
+        Assert.Equal("as it was told", Assert.Single(_sent.All).Message.Annotations.Single().Value);
         harness.Ticks(6, up: false);
-        Assert.Equal("m of a is down, eu1", _received.All[^1].Message.Annotations.Single().Value);
+        Assert.Equal("m of a is down, eu1", _sent.All[^1].Message.Annotations.Single().Value);
     }
 
     /// <summary>Only a leader lists the voters, and without a quorum there is no leader. The recording rule keeps the
@@ -198,7 +195,7 @@ public sealed class SendingTests : IDisposable
                   and on (cluster) max by (cluster) (last_over_time(up[1m])) == 0
                 for: 30s
             """;
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path, Rules)
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path, Rules)
         {
             Lines = "voter{cluster=\"a\",peer=\"1\"} 1\nvoter{cluster=\"a\",peer=\"2\"} 1\n",
         };
@@ -207,13 +204,13 @@ public sealed class SendingTests : IDisposable
         harness.Ticks(60, up: false);
         Assert.Equal(AlertState.Firing, Assert.Single(harness.Active).State);
         harness.Kill();
-        harness = new AlertHarness(_received, harness.Wall, _folder.Path, Rules);
+        harness = new AlertHarness(_sent, harness.Wall, _folder.Path, Rules);
         harness.Tick(up: null);
         harness.Ticks(60, up: false); // much longer than a restored alert is kept without data
-        Assert.DoesNotContain(_received.All, sent => sent.Message.Resolved);
+        Assert.DoesNotContain(_sent.All, sent => sent.Message.Resolved);
         Assert.Equal(AlertState.Firing, Assert.Single(harness.Active).State);
         harness.Ticks(3, up: true);
-        Assert.True(_received.All[^1].Message.Resolved);
+        Assert.True(_sent.All[^1].Message.Resolved);
     }
 
     /// <summary>The alert must not expire in Alertmanager while the exporter is down and cannot check the
@@ -221,45 +218,45 @@ public sealed class SendingTests : IDisposable
     [Fact]
     public void FiringAlertSurvivesAnExporterOutageOfUpToAnHour()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(10, up: false);
         harness.Kill();
-        var last = _received.All[^1];
+        var last = _sent.All[^1];
         Assert.Equal(TimeSpan.FromHours(1), last.Message.EndsAt - last.At);
-        _received.All.Clear();
+        _sent.All.Clear();
 
-        harness = new AlertHarness(_received, last.At.AddMinutes(50), _folder.Path);
+        harness = new AlertHarness(_sent, last.At.AddMinutes(50), _folder.Path);
         harness.Tick(up: null);
-        Assert.Equal(last.Message.StartsAt, Assert.Single(_received.All).Message.StartsAt);
-        _received.All.Clear();
+        Assert.Equal(last.Message.StartsAt, Assert.Single(_sent.All).Message.StartsAt);
+        _sent.All.Clear();
         harness.Ticks(400, up: true);
-        Assert.All(_received.All, sent => Assert.True(sent.Message.Resolved));
-        Assert.InRange((_received.All[^1].At - _received.All[0].At).TotalMinutes, 14, 15);
+        Assert.All(_sent.All, sent => Assert.True(sent.Message.Resolved));
+        Assert.InRange((_sent.All[^1].At - _sent.All[0].At).TotalMinutes, 14, 15);
     }
 
     [Fact]
     public void PendingAlertKeepsItsElapsedTimeAcrossARestart()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(3, up: false);
         harness.Kill();
-        harness = new AlertHarness(_received, harness.Wall, _folder.Path);
+        harness = new AlertHarness(_sent, harness.Wall, _folder.Path);
         harness.Tick(up: null);
-        Assert.Single(_received.All); // the rule's one-minute lookback covers the missing sample
+        Assert.Single(_sent.All); // the rule's one-minute lookback covers the missing sample
         harness.Tick(up: false);
-        Assert.Single(_received.All);
+        Assert.Single(_sent.All);
     }
 
     /// <summary>An alert that had resolved before the restart starts again as pending.</summary>
     [Fact]
     public void ResolvedAlertIsNotRestoredAsFiringWhenItsRuleGainsAConditionLabel()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(10, up: false);
         harness.Tick(up: true);
         harness.Kill();
 
-        harness = new AlertHarness(_received, harness.Wall, _folder.Path, WithCondition);
+        harness = new AlertHarness(_sent, harness.Wall, _folder.Path, WithCondition);
         harness.Tick(up: false);
 
         Assert.Equal(AlertState.Pending, harness.Active.Single(alert => alert.Labels["condition"] == "down").State);
@@ -271,19 +268,19 @@ public sealed class SendingTests : IDisposable
     [InlineData(10)] // the alert is already firing
     public void AlertSavedWithoutAConditionLabelIsRestoredWithTheLabel(int ticks)
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(ticks, up: false);
         harness.Kill();
-        _received.All.Clear();
+        _sent.All.Clear();
 
-        harness = new AlertHarness(_received, harness.Wall, _folder.Path, WithCondition);
+        harness = new AlertHarness(_sent, harness.Wall, _folder.Path, WithCondition);
         harness.Tick(up: false);
 
         var alert = Assert.Single(harness.Active);
         Assert.Equal((AlertState.Firing, "down"), (alert.State, alert.Labels["condition"]));
-        Assert.Equal(["down"], _received.All.Where(sent => !sent.Message.Resolved).Select(GetCondition));
+        Assert.Equal(["down"], _sent.All.Where(sent => !sent.Message.Resolved).Select(GetCondition));
         // The alert without the label must be resolved, or Alertmanager would show both alerts for an hour.
-        Assert.Equal(ticks == 10 ? [""] : [], _received.All.Where(sent => sent.Message.Resolved).Select(GetCondition));
+        Assert.Equal(ticks == 10 ? [""] : [], _sent.All.Where(sent => sent.Message.Resolved).Select(GetCondition));
     }
 
     private static string GetCondition((DateTimeOffset At, AlertMessage Message) sent) =>
@@ -294,23 +291,23 @@ public sealed class SendingTests : IDisposable
     [InlineData(3600)]
     public void WallClockChangeNeitherResolvesAnAlertNorFiresItEarly(int seconds)
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(2, up: false);
         harness.Wall += TimeSpan.FromSeconds(seconds);
         harness.Tick(up: false);
-        Assert.Empty(_received.All); // 30 s have not passed
+        Assert.Empty(_sent.All); // 30 s have not passed
         harness.Ticks(20, up: false);
-        Assert.All(_received.All, sent => Assert.False(sent.Message.Resolved));
-        Assert.Single(_received.All.Select(sent => sent.Message.StartsAt).Distinct());
+        Assert.All(_sent.All, sent => Assert.False(sent.Message.Resolved));
+        Assert.Single(_sent.All.Select(sent => sent.Message.StartsAt).Distinct());
 
         // The alert also keeps firing if the clock is set back during a restart.
         harness.Kill();
-        harness = new AlertHarness(_received, harness.Wall.AddHours(-1), _folder.Path);
-        _received.All.Clear();
+        harness = new AlertHarness(_sent, harness.Wall.AddHours(-1), _folder.Path);
+        _sent.All.Clear();
         harness.Tick(up: null);
         harness.Ticks(3, up: false);
-        Assert.NotEmpty(_received.All);
-        Assert.All(_received.All, sent => Assert.False(sent.Message.Resolved));
+        Assert.NotEmpty(_sent.All);
+        Assert.All(_sent.All, sent => Assert.False(sent.Message.Resolved));
     }
 
     [Theory]
@@ -326,7 +323,7 @@ public sealed class SendingTests : IDisposable
     public void InvalidStateFileIsLoggedAndReplaced(string text, string reason)
     {
         _folder.Write("alerts.json", text);
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         var line = Assert.Single(_log.Lines);
         Assert.StartsWith(
             $"Warning: {Path.Combine(_folder.Path, "alerts.json")} cannot be used: ",
@@ -335,7 +332,7 @@ public sealed class SendingTests : IDisposable
         );
         Assert.Contains(reason.TrimEnd('*'), line, StringComparison.Ordinal);
         harness.Ticks(5, up: false);
-        Assert.Single(_received.All);
+        Assert.Single(_sent.All);
         Assert.Contains(
             "\"ClustermgrDown\"",
             File.ReadAllText(Path.Combine(_folder.Path, "alerts.json")),
@@ -370,29 +367,29 @@ public sealed class SendingTests : IDisposable
             }
             """
         );
-        var harness = new AlertHarness(_received, AlertHarness.Start.AddMinutes(11), _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start.AddMinutes(11), _folder.Path);
         harness.Tick(up: null);
 
         Assert.Empty(_log.Lines);
-        var received = Assert.Single(_received.All).Message;
+        var received = Assert.Single(_sent.All).Message;
         Assert.Equal(AlertHarness.Start.AddMinutes(5).AddSeconds(30), received.StartsAt);
         Assert.Equal("m of a is down, eu1", received.Annotations.Single().Value);
         harness.Ticks(30, up: false);
-        Assert.Single(_received.All.Select(sent => sent.Message.StartsAt).Distinct());
+        Assert.Single(_sent.All.Select(sent => sent.Message.StartsAt).Distinct());
     }
 
     [Fact]
     public void AlertsInAnOutdatedStateFileAreNotSent()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(10, up: false);
         harness.Kill();
-        _received.All.Clear();
+        _sent.All.Clear();
         // After three days, the alert has long expired in Alertmanager, and the fault has been fixed.
-        harness = new AlertHarness(_received, harness.Wall.AddDays(3), _folder.Path);
+        harness = new AlertHarness(_sent, harness.Wall.AddDays(3), _folder.Path);
         harness.Tick(up: null);
         harness.Ticks(20, up: true);
-        Assert.Empty(_received.All);
+        Assert.Empty(_sent.All);
         Assert.Empty(_log.Lines);
     }
 
@@ -400,7 +397,7 @@ public sealed class SendingTests : IDisposable
     public void StateFileIsNotWritableWhileAnotherExporterHoldsTheLock()
     {
         using var held = File.Create(Path.Combine(_folder.Path, "alerts.lock"));
-        using var storage = new StorageDirectory(_folder.Path, _received.Log);
+        using var storage = new StorageDirectory(_folder.Path, _sent.Log);
         Assert.False(new AlertStateFile(storage).IsWritable);
         Assert.Contains("is being used by another process", Assert.Single(_log.Lines), StringComparison.Ordinal);
     }
@@ -408,14 +405,14 @@ public sealed class SendingTests : IDisposable
     [Fact]
     public void ResolvedAlertKeepsItsAnnotationsAndNeverEndsBeforeItStarts()
     {
-        var harness = new AlertHarness(_received, AlertHarness.Start);
+        var harness = new AlertHarness(_sent, AlertHarness.Start);
         harness.Ticks(10, up: false);
         harness.Wall -= TimeSpan.FromHours(1);
         harness.Ticks(10, up: false);
         harness.Ticks(2, up: true);
-        Assert.True(_received.All[^1].Message.Resolved);
+        Assert.True(_sent.All[^1].Message.Resolved);
         Assert.All(
-            _received.All,
+            _sent.All,
             sent =>
             {
                 Assert.Equal("m of a is down, eu1", sent.Message.Annotations.Single().Value);
@@ -429,9 +426,9 @@ public sealed class SendingTests : IDisposable
     {
         // A directory in place of the temporary file makes the write fail, even for root.
         Directory.CreateDirectory(Path.Combine(_folder.Path, "alerts.json.new"));
-        var harness = new AlertHarness(_received, AlertHarness.Start, _folder.Path);
+        var harness = new AlertHarness(_sent, AlertHarness.Start, _folder.Path);
         harness.Ticks(10, up: false);
-        Assert.NotEmpty(_received.All);
+        Assert.NotEmpty(_sent.All);
         Assert.False(File.Exists(Path.Combine(_folder.Path, "alerts.json")));
     }
 }

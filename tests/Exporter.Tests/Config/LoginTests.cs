@@ -46,12 +46,7 @@ public sealed class LoginTests(ConfigFolder folder) : IClassFixture<ConfigFolder
     [InlineData("scheduler_auth", true)]
     public async Task SchedulerRequestHasATokenOnlyWhenSchedulerAuthIsSet(string key, bool getsToken)
     {
-        var request = "";
-        await using var scheduler = new RawServer(async connection =>
-        {
-            request = await connection.RequestAsync() ?? "";
-            await connection.SendAsync(RawServer.Response(403, ""));
-        });
+        using var scheduler = new StubServer(403);
         var config = folder
             .Parse(
                 $"clusters: [{{ name: a, members: [http://127.0.0.1:1], schedulers: [\"{scheduler.Url}\"], {key}: {{ secret_file: secret }} }}]"
@@ -66,7 +61,7 @@ public sealed class LoginTests(ConfigFolder folder) : IClassFixture<ConfigFolder
 
         await collector.Schedulers!.CollectAsync(Ct);
 
-        Assert.Equal(getsToken, request.Contains("BLOB-STORE-AUTH-TOKEN", StringComparison.Ordinal));
+        Assert.Equal(getsToken, scheduler.Requests.Last().Headers!.ContainsKey("BLOB-STORE-AUTH-TOKEN"));
         Assert.EndsWith(
             "token; check scheduler_auth",
             collector.State.Snapshot.Scheduler.Detail,

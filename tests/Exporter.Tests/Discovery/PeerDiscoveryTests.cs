@@ -332,16 +332,18 @@ public sealed class PeerDiscoveryTests : IDisposable
         string? name = null
     )
     {
-        var registry = new ClusterRegistry(
+        var registry = new TestExporter(
+            _clock,
             _ => new Network(
                 this,
                 new SidecarHandler(_cluster, _clock, (ulong)beside),
                 new SidecarHandler(stranger ?? _cluster, _clock, (ulong)beside),
                 neighbour
-            ),
-            _clock,
-            _log.Logger
-        );
+            )
+        )
+        {
+            Log = _log.Logger,
+        }.Registry;
         var given = new ClusterConfig
         {
             Name = "prod",

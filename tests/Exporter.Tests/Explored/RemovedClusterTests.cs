@@ -8,7 +8,7 @@ public sealed class RemovedClusterTests
     public void AlertsOfARemovedClusterResolveInAlertmanagerWithinAMinute()
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions { FirstLeader = 1 }, _clock);
-        var alertmanager = new PretendedAlertmanager(_clock);
+        var alertmanager = new FakeAlertmanager(_clock);
         var config = new ExporterConfig { Clusters = [Cli.StatusCliFixture.Config(cluster, "prod")] };
         using var exporter = new ExploredExporter(config, cluster, _clock, folder: null, alertmanager);
         cluster.Kill(2);

@@ -14,7 +14,7 @@ internal sealed class SidecarSite : IDisposable
     private readonly ManualClock _clock = new();
     private readonly TempFolder _folder = new();
     private readonly SimulatedCluster _cluster;
-    private readonly PretendedAlertmanager _alertmanager;
+    private readonly FakeAlertmanager _alertmanager;
     private readonly Dictionary<int, (ExploredExporter Sidecar, PlainSender Plain)> _running = [];
     private readonly Dictionary<int, PlainSender> _plainSenders = [];
     private readonly Dictionary<int, string> _networkFaults = [];

@@ -6,7 +6,7 @@ public sealed class StateFileTests : IDisposable
     private readonly TempFolder _folder = new();
     private readonly ManualClock _clock = new();
     private readonly SimulatedCluster _cluster;
-    private readonly PretendedAlertmanager _alertmanager;
+    private readonly FakeAlertmanager _alertmanager;
 
     public StateFileTests()
     {

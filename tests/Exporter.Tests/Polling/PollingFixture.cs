@@ -14,12 +14,11 @@ internal sealed class PollingFixture
         Clock = clock ?? new ManualClock();
         Members = new ScriptedMembers(Clock);
         Config = new ExporterConfig { Clusters = [Cluster("prod", members)] };
-        Registry = new ClusterRegistry(
-            cluster => transport?.Invoke(cluster) ?? Members,
-            Clock,
-            Log.Logger,
-            canaryTransport: _ => transport?.Invoke(Config!.Clusters[0]) ?? Members
-        );
+        Registry = new TestExporter(Clock, cluster => transport?.Invoke(cluster) ?? Members)
+        {
+            Log = Log.Logger,
+            ConnectCanary = () => transport?.Invoke(Config!.Clusters[0]) ?? Members,
+        }.Registry;
     }
 
     public ManualClock Clock { get; }

@@ -7,7 +7,7 @@ public sealed class ReloadedTestPageTests
     public async Task ATestPageThatIsRaisedWhileThePollerIsReplacedIsKept()
     {
         var clock = new ObservedClock();
-        var registry = new ClusterRegistry(_ => new ScriptedMembers(clock.Inner), clock, new RecordedLog().Logger);
+        var registry = new TestExporter(clock, _ => new ScriptedMembers(clock.Inner)).Registry;
         await registry.ApplyAsync(new() { Clusters = [PollingFixture.Cluster("prod", "abc")] });
         var request = new Thread(() => registry.TryChange("prod", poller => poller.RaiseTestPage("0a1b")));
         // The new poller creates its timers after it has copied the state of the old one.

@@ -18,8 +18,8 @@ internal sealed class ReplayFixture : ILogEventSink
         Config = config;
         _clock = new ManualClock(StartTime.AddSeconds(1)); // every path has a response after 1 s
         var members = new RecordedMembers(recording, StartTime, _clock);
-        _fleet = new ClusterRegistry(_ => members, _clock, new LoggerConfiguration().WriteTo.Sink(this).CreateLogger());
-        _ = _fleet.ApplyAsync(config);
+        var log = new LoggerConfiguration().WriteTo.Sink(this).CreateLogger();
+        _fleet = new TestExporter(_clock, _ => members) { Log = log }.Start(config);
     }
 
     public Recording Recording { get; }

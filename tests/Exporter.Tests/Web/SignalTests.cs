@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using ClustermgrExporter.Hosting;
-using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Authentication;
 using Microsoft.Extensions.DependencyInjection;
@@ -24,23 +23,18 @@ public sealed class SignalTests
         var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics");
         using var signalling = new SignallingSink();
         await using var log = new LoggerConfiguration().MinimumLevel.Debug().WriteTo.Sink(signalling).CreateLogger();
-        var registry = new ClusterRegistry(
-            _ => throw new InvalidOperationException("there is no cluster"),
-            TimeProvider.System,
-            log
-        );
-        var telemetry = new ExporterTelemetry(() => new ConfigState(true, Samples.Now, 0), () => null);
+        var exporter = new TestExporter(TimeProvider.System) { Log = log };
         var site = new WebEndpoints(
             options,
-            registry,
-            new ExporterMetrics(telemetry, TimeProvider.System),
+            exporter.Registry,
+            exporter.Metrics,
             TimeProvider.System,
             () => Task.FromResult(false)
         );
 
         await using var server = await ExporterServer.StartAsync(
             options,
-            services => services.AddSingleton(site).AddSingleton(telemetry),
+            services => services.AddSingleton(site).AddSingleton(exporter.Telemetry),
             new AuthenticationGate(WebConfig.None, healthWithoutAuth: false),
             DescriptorBudget.MaxScrapes,
             log

@@ -19,9 +19,8 @@ internal sealed class SimulatedExporter
     private readonly TimeProvider _clock;
     private readonly ExporterConfig _original;
     private readonly Dictionary<string, string?> _series = new(StringComparer.Ordinal);
-    private readonly CanaryCleanup _cleanup = new();
     private ExporterConfig _current;
-    private (ClusterRegistry Registry, PeerDiscovery Peers) _running;
+    private (TestExporter Exporter, PeerDiscovery Peers) _running;
     private Dictionary<string, string>? _frozen;
     private ExporterTelemetry? _telemetry;
     private ConfigState _state;
@@ -41,9 +40,9 @@ internal sealed class SimulatedExporter
     }
 
     /// <summary>The latest analysis, or null if the current configuration has no cluster.</summary>
-    public ClusterAnalysis? Analysis => _running.Registry.Clusters.SingleOrDefault()?.Publication.Analysis;
+    public ClusterAnalysis? Analysis => _running.Exporter.Registry.Clusters.SingleOrDefault()?.Publication.Analysis;
 
-    public ClusterRegistry Registry => _running.Registry;
+    public ClusterRegistry Registry => _running.Exporter.Registry;
 
     public AlertingTelemetry Alerting { get; } = new();
 
@@ -87,7 +86,7 @@ internal sealed class SimulatedExporter
     public void Stop()
     {
         _ = _running.Peers.DisposeAsync().AsTask();
-        _ = _running.Registry.StopAsync();
+        _ = _running.Exporter.Registry.StopAsync();
     }
 
     /// <summary>Simulates stuck polls: every later scrape returns the same samples.</summary>
@@ -132,9 +131,9 @@ internal sealed class SimulatedExporter
 
     private void Reload(ExporterConfig next)
     {
-        _running.Registry.Evaluate(); // report a cluster's findings before it is removed
+        _running.Exporter.Registry.Evaluate(); // report a cluster's findings before it is removed
         _current = next;
-        var change = _cleanup.Wait(() => _running.Registry.ApplyAsync(_running.Peers.Expand(next))).Result;
+        var change = _running.Exporter.Apply(_running.Peers.Expand(next));
         _state = new ConfigState(true, _clock.GetUtcNow(), next.Clusters.Length).WithRemoved(
             _state,
             change.Unwatched,
@@ -159,7 +158,7 @@ internal sealed class SimulatedExporter
             StorageProblem is null ? Registry.FindProblems() : [("storage", StorageProblem)];
         DecideTickets();
         var own = _telemetry.Collect();
-        var bytes = Samples.Bytes(new MetricsBody(_running.Registry.Statuses, own));
+        var bytes = Samples.Bytes(new MetricsBody(_running.Exporter.Registry.Statuses, own));
         var samples = new Dictionary<string, string>(StringComparer.Ordinal);
         var known = _series.GetAlternateLookup<ReadOnlySpan<char>>();
         foreach (var line in Encoding.UTF8.GetString(bytes).AsSpan().EnumerateLines())
@@ -203,26 +202,11 @@ internal sealed class SimulatedExporter
         : series[^1] == '}' ? $"{series[..^1]},instance=\"{_instance}\"}}"
         : $"{series}{{instance=\"{_instance}\"}}";
 
-    private (ClusterRegistry, PeerDiscovery) Start(params ImmutableArray<SavedFaults> saved)
+    private (TestExporter, PeerDiscovery) Start(params ImmutableArray<SavedFaults> saved)
     {
-        var log = new LoggerConfiguration().CreateLogger();
-        var registry = new ClusterRegistry(_ => Connect(), _clock, log, canaryTransport: _ => _cleanup.Wrap(Connect()))
-        {
-            Restored = saved,
-        };
-        PeerDiscovery? peers = null;
-        peers = new(
-            registry,
-            () => _cleanup.Wait(() => registry.ApplyAsync(peers!.Expand(_current))),
-            file: null,
-            _clock,
-            log
-        )
-        {
-            OwnUrl = SidecarHandler.OwnUrl,
-        };
-        _ = registry.ApplyAsync(peers.Expand(_current));
-        return (registry, peers);
+        var exporter = new TestExporter(_clock, _ => Connect()) { ConnectCanary = Connect };
+        exporter.Registry.Restored = saved;
+        return (exporter, exporter.StartWithPeers(() => _current));
     }
 
     private RequestRecorder Connect() =>

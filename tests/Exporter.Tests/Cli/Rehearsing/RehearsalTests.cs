@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using ClustermgrExporter.Tests.Exposition;
 
 namespace ClustermgrExporter.Tests.Cli.Rehearsing;
@@ -10,19 +9,7 @@ public sealed class RehearsalTests
     [Fact]
     public async Task RehearsalAlertsAndResolutionsCountAsDeliveredOnceAccepted()
     {
-        var status = 503;
-        var bodies = new ConcurrentQueue<string>();
-        await using var alertmanager = new RawServer(async connection =>
-        {
-            while (await connection.RequestAsync() is { } head)
-            {
-                if (head.StartsWith("POST", StringComparison.Ordinal))
-                {
-                    bodies.Enqueue(await connection.BodyAsync(head));
-                }
-                await connection.SendAsync(RawServer.Response(status, ""));
-            }
-        });
+        using var alertmanager = new StubServer(503);
         var messages = new List<string>();
         var time = new FakeTimeProvider(DateTimeOffset.UnixEpoch.AddDays(1));
         await using var outbox = new RehearsalOutbox(new(alertmanager.Url), messages.Add, time);
@@ -39,13 +26,15 @@ public sealed class RehearsalTests
         Assert.False(outbox.HasDeliveredAll);
         Assert.Contains("alerts do not reach", Assert.Single(messages), StringComparison.Ordinal);
 
-        status = 200;
+        alertmanager.Respond(200);
         await outbox.SendAsync([alert], "quorum-lost", TimeSpan.FromSeconds(10));
         Assert.True(outbox.HasDeliveredAll);
-        Assert.Contains("\"summary\":\"REHEARSAL: Writes at risk\"", bodies.Last(), StringComparison.Ordinal);
+        Assert.Contains("\"summary\":\"REHEARSAL: Writes at risk\"", GetLastPost(), StringComparison.Ordinal);
         await outbox.SendAsync([], "quorum-lost", TimeSpan.FromSeconds(20));
         Assert.True(outbox.HasDeliveredAll);
-        Assert.Contains("\"endsAt\":\"1970-01-02T00:00:00.000Z\"", bodies.Last(), StringComparison.Ordinal);
+        Assert.Contains("\"endsAt\":\"1970-01-02T00:00:00.000Z\"", GetLastPost(), StringComparison.Ordinal);
+
+        string? GetLastPost() => alertmanager.Requests.Last(request => request.Method == "POST").Body;
     }
 
     [Fact]

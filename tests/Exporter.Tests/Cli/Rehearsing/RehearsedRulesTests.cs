@@ -97,16 +97,10 @@ public sealed class RehearsedRulesTests
         Assert.Equal(["10.0.0.2:9998", "10.0.0.3:9998"], fired.Order());
     }
 
-    private ClusterRegistry Started(SimulatedCluster cluster)
-    {
-        var registry = new ClusterRegistry(
-            _ => new SimulatorHandler([cluster], _clock),
-            _clock,
-            Serilog.Core.Logger.None
+    private ClusterRegistry Started(SimulatedCluster cluster) =>
+        new TestExporter(_clock, _ => new SimulatorHandler([cluster], _clock)).Start(
+            new() { Clusters = [StatusCliFixture.Config(cluster)] }
         );
-        _ = registry.ApplyAsync(new ExporterConfig { Clusters = [StatusCliFixture.Config(cluster)] });
-        return registry;
-    }
 
     /// <summary>Advances the clock and returns the alerts that started firing in that time.</summary>
     private List<(Rule Rule, AlertMessage Message)> Run(ClusterRegistry registry, int seconds)

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Tests.Explored;
 
 /// <summary>A fake Alertmanager that receives alerts and tracks which of them are firing. AlertMergeTests of the
 /// end-to-end tests compares it with a real one.</summary>
-internal sealed class PretendedAlertmanager(TimeProvider clock)
+internal sealed class FakeAlertmanager(TimeProvider clock)
 {
     /// <summary>How long an alert without an end time lives.</summary>
     private static readonly TimeSpan ResolveTimeout = TimeSpan.FromMinutes(5);
@@ -68,7 +68,7 @@ internal sealed class PretendedAlertmanager(TimeProvider clock)
     private static DateTimeOffset? Parse(JsonNode? time) =>
         time is null ? null : DateTimeOffset.Parse((string)time!, CultureInfo.InvariantCulture);
 
-    private sealed class Connection(PretendedAlertmanager to, TimeProvider clock, Func<HttpStatusCode?> findFailure)
+    private sealed class Connection(FakeAlertmanager to, TimeProvider clock, Func<HttpStatusCode?> findFailure)
         : HttpMessageHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Alerting;
 
-/// <summary>A fake Alertmanager that accepts and records every alert.</summary>
-internal sealed class ReceivedAlerts
+/// <summary>Runs the bookkeeping of a sender without a network, and records each alert that is due.</summary>
+internal sealed class SendLog
 {
     private DeliveredAlerts _delivered = new();
     private ImmutableArray<AlertMessage> _restored = [];
@@ -17,7 +17,7 @@ internal sealed class ReceivedAlerts
     /// <param name="received">The delivered alerts that the sender restores from its state file.</param>
     public void Forget(ImmutableArray<AlertMessage> received) => (_delivered, _restored) = (new(), received);
 
-    public void Receive(IReadOnlyList<AlertMessage> alerts, double now, DateTimeOffset at)
+    public void Send(IReadOnlyList<AlertMessage> alerts, double now, DateTimeOffset at)
     {
         var firing = new FiringAlerts(alerts.ToDictionary(alert => alert.Key), now, at);
         _delivered.Restore(_restored, firing);
