@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs randomly generated incidents on all cores, and checks invariants that must hold in every incident. Prints each
-# violation once, with its shortest reproduction as a line for tests/Exporter.Tests/Alerts/incidents.txt. Also prints
+# violation once, with its shortest reproduction as a line for tests/Exporter.Scenarios/Alerts/incidents.txt. Also prints
 # how often the remediation in a page restored service for clients.
 #   tests/explore.sh HOURS            runs new incidents for this many hours, such as 0.5
 #   EXPLORE=100 tests/explore.sh      replays incident 100 with a timeline of its alerts; 100-200 replays a range

@@ -34,7 +34,7 @@ mkdir -p "$out" "$work/state" "$work/sidecar"
     { "${program[@]}" rules $profile 2>/dev/null || true; } |
       awk '/- alert: / { name = substr($3, 11) } match($0, /labels: \{ severity: [a-z]+/) { print name, substr($0, RSTART + 20, RLENGTH - 20) }'
   done
-  sed -nE 's/^[0-9:]+ to [0-9:]+ +([a-z]+) +(\w+)\{(.*)\}$/\2 \1 \3/p' "$work/tests/Exporter.Tests/Alerts/timelines.txt" | sed -E 's/="[^"]*"//g'
+  sed -nE 's/^[0-9:]+ to [0-9:]+ +([a-z]+) +(\w+)\{(.*)\}$/\2 \1 \3/p' "$work/tests/Exporter.Scenarios/Alerts/timelines.txt" | sed -E 's/="[^"]*"//g'
 } | LC_ALL=C sort -u >"$out/alerts.txt"
 
 # Later versions tell from these digests whether a site has changed its rules file.

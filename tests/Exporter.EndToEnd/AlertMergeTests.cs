@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Explored;
-
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>The exploration of sidecars relies on a fake Alertmanager, which must merge alerts as a real one does.

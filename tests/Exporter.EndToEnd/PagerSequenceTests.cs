@@ -18,7 +18,7 @@ public sealed partial class PagerSequenceTests
     {
         ExternalTool.Require(AlertmanagerProcess.Program);
         var incidents = Directory
-            .GetFiles(Path.Combine(ProgramUnderTest.Repository, "tests/Exporter.Tests/Golden/notifications"))
+            .GetFiles(Path.Combine(ProgramUnderTest.Repository, "tests/Exporter.Scenarios/Golden/notifications"))
             .ToDictionary(
                 file => Path.GetFileNameWithoutExtension(file),
                 file => File.ReadLines(file).Where(line => line[0] != '#').Select(line => line.Split(" | ")).ToList()

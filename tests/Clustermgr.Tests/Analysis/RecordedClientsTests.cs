@@ -1,4 +1,4 @@
-using static Clustermgr.Tests.Analysis.Cluster;
+using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 

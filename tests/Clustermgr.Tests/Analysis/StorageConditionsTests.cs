@@ -1,5 +1,5 @@
-using static Clustermgr.Tests.Analysis.Cluster;
 using static Clustermgr.Tests.Analysis.ConditionsTests;
+using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 

@@ -1,7 +1,7 @@
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Access;
-using static Clustermgr.Tests.Analysis.Cluster;
+using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
 

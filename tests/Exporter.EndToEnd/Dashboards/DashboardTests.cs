@@ -1,4 +1,3 @@
-using ClustermgrExporter.Tests.Dashboards;
 using Element = (System.Collections.Immutable.ImmutableDictionary<string, string> Labels, double Value);
 
 namespace ClustermgrExporter.EndToEnd.Dashboards;

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Dashboards;
-
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
 /// <summary>Substitutes dashboard variables in a query, as Grafana's Prometheus data source does.</summary>

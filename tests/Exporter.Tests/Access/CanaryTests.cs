@@ -21,7 +21,7 @@ public sealed class CanaryTests : IDisposable
         _cluster = new(new SimulatorOptions(), _clock);
         _access = new(new SimulatorHandler([_cluster], _clock));
         var steady = new SteadyClock(_clock);
-        var settings = Clustermgr.Tests.Analysis.Cluster.Rules with
+        var settings = ClustermgrExporter.Tests.Support.Cluster.Rules with
         {
             TaskInterval = TimeSpan.Zero,
             DiskInterval = TimeSpan.Zero,

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Cli;
-
 namespace ClustermgrExporter.Tests.Access;
 
 public sealed class RestartedAccessTests

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.History;
-
 namespace ClustermgrExporter.Tests.Access;
 
 public sealed class UnreachableHostTests

@@ -1,6 +1,5 @@
 using ClustermgrExporter.Commands.Setup;
 using ClustermgrExporter.Hosting;
-using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Tests.Discovery;
@@ -306,7 +305,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         await using var _ = config;
         await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
-        var cluster = JsonNode.Parse(Web.ApiAnswers.AskCluster(registry, "/api/v1/clusters/prod"))!["cluster"]!;
+        var cluster = JsonNode.Parse(ApiAnswers.AskCluster(registry, "/api/v1/clusters/prod"))!["cluster"]!;
 
         Assert.Equal(
             ("cm-2:9998", "cm-2:9998"),

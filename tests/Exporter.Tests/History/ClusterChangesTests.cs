@@ -1,5 +1,5 @@
 using ClustermgrExporter.History;
-using static Clustermgr.Tests.Analysis.Cluster;
+using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace ClustermgrExporter.Tests.History;
 

@@ -40,7 +40,7 @@ public sealed class HistoryFilesTests : IDisposable
     {
         foreach (var name in Files)
         {
-            var text = Alerts.AlertFiles.Text($"tests/Exporter.Tests/Released/{name}");
+            var text = AlertFiles.Text($"tests/Exporter.Tests/Released/{name}");
             state.Write(name, edit?.Invoke(text) ?? text);
         }
     }

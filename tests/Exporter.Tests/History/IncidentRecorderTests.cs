@@ -1,6 +1,5 @@
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.History;

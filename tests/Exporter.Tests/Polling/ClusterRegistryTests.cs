@@ -173,7 +173,7 @@ public sealed class ClusterRegistryTests
     [Fact]
     public void CertificateFileWithNewContentIsAConfigurationChange()
     {
-        using var folder = new Config.ConfigFolder();
+        using var folder = new ConfigFolder();
         var before = Parse(folder);
         Assert.True(before.Matches(Parse(folder)));
         folder.Write(
@@ -185,7 +185,7 @@ public sealed class ClusterRegistryTests
         folder.Write("client.key", File.ReadAllText(folder.PathOf("client.key")) + "\n");
         Assert.False(after.Matches(Parse(folder)));
 
-        static ClusterConfig Parse(Config.ConfigFolder folder)
+        static ClusterConfig Parse(ConfigFolder folder)
         {
             if (!File.Exists(folder.PathOf("ca.pem")))
             {

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Tests.Cli;
 using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Polling;

@@ -1,6 +1,4 @@
 using ClustermgrExporter.Discovery;
-using ClustermgrExporter.Tests.Cli;
-using ClustermgrExporter.Tests.Config;
 
 namespace ClustermgrExporter.Tests.Polling;
 

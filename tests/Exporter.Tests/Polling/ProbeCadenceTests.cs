@@ -67,7 +67,7 @@ public sealed class ProbeCadenceTests
         SimulatorCommands.Execute(cluster, "service SCHEDULER off z1");
         var polled = new PollingFixture(transport: _ => new SimulatorHandler([cluster], clock), clock: clock)
         {
-            Config = new() { Clusters = [Cli.StatusCliFixture.Config(cluster)] },
+            Config = new() { Clusters = [StatusCliFixture.Config(cluster)] },
         }.Start();
         polled.Run(230);
 

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Cli;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 /// <summary>Reading a task switch costs the cluster a quorum read, so switches that the scheduler reports as enabled

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
-using ClustermgrExporter.Tests.Cli;
 using ClustermgrSimulator;
 using ClustermgrSimulator.Network;
 

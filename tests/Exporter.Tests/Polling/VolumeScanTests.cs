@@ -1,4 +1,3 @@
-using ClustermgrExporter.Tests.Cli;
 using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Polling;
@@ -262,7 +261,7 @@ public sealed class VolumeScanTests : IDisposable
             asked.Judge(_ => new SimulatorHandler([_cluster], _clock), StatusCliFixture.Config(_cluster), without)
         );
         return (
-            StatusText.Format([report], Terminal.TerminalFormat.Pipe),
+            StatusText.Format([report], ClustermgrExporter.Terminal.TerminalFormat.Pipe),
             new ExitRule(Severity.Ticket).GetCode(report)
         );
     }

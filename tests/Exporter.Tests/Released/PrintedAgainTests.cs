@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Cli.RulesAndDashboards;
-
 namespace ClustermgrExporter.Tests.Released;
 
 /// <summary>A site prints its rules again, over those that an earlier init wrote.</summary>

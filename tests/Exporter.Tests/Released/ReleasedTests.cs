@@ -1,6 +1,5 @@
 using System.CommandLine;
 using ClustermgrExporter.Metrics.Families;
-using ClustermgrExporter.Tests.Config;
 
 namespace ClustermgrExporter.Tests.Released;
 
@@ -51,7 +50,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
             select $"{rule.ShortName} {rule.Severity}";
         var fired =
             from Match firing in Regex.Matches(
-                AlertFiles.Text("tests/Exporter.Tests/Alerts/timelines.txt"),
+                AlertFiles.Text("tests/Exporter.Scenarios/Alerts/timelines.txt"),
                 @"(?m)^\S+ to \S+ +(\w+) +(\w+)\{(.*)\}$"
             )
             select $"{firing.Groups[2]} {firing.Groups[1]} {Regex.Replace(firing.Groups[3].Value, "=\"[^\"]*\"", "")}";

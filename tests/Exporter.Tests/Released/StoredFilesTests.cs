@@ -1,7 +1,5 @@
 using ClustermgrExporter.Discovery;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Tests.Cli;
-using ClustermgrExporter.Tests.Explored;
 
 namespace ClustermgrExporter.Tests.Released;
 

@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Cli;
-
 namespace ClustermgrExporter.Tests.Simulator;
 
 /// <summary>Writes to a simulated cluster must fail as they did in the recordings in tests/TestSupport/Recordings/idc.

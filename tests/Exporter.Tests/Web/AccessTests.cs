@@ -483,7 +483,7 @@ public sealed class AccessTests : IDisposable
     }
 
     private static PollingFixture Polled() =>
-        new() { Config = new() { Clusters = [Tests.Polling.PollingFixture.Cluster("prod", "abc")] } };
+        new() { Config = new() { Clusters = [PollingFixture.Cluster("prod", "abc")] } };
 
     private void Write(string name, params string[] names)
     {

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web;
 using Microsoft.AspNetCore.Http;
 

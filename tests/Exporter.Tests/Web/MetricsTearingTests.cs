@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using ClustermgrExporter.Tests.Exposition;
 
 namespace ClustermgrExporter.Tests.Web;
 

@@ -1,5 +1,4 @@
 using ClustermgrExporter.Logging;
-using ClustermgrExporter.Tests.Logging;
 using Serilog.Events;
 
 namespace ClustermgrExporter.Tests.Web;

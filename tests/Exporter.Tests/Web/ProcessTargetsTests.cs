@@ -1,5 +1,3 @@
-using ClustermgrExporter.Tests.Cli;
-
 namespace ClustermgrExporter.Tests.Web;
 
 /// <summary>/sd?role= lists the processes of CubeFS for Prometheus.</summary>

@@ -1,4 +1,3 @@
-using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Tests.Web;

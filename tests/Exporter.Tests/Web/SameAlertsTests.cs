@@ -1,6 +1,5 @@
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
-using ClustermgrExporter.Tests.Admin;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Web;

@@ -2,8 +2,6 @@ using System.Diagnostics;
 using System.Text.Encodings.Web;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Status.Documents;
-using ClustermgrExporter.Tests.Admin;
-using ClustermgrExporter.Tests.Cli;
 
 namespace ClustermgrExporter.Tests.Web;
 

@@ -1,6 +1,5 @@
 using System.Text.Encodings.Web;
 using ClustermgrExporter.Formatting;
-using ClustermgrExporter.Tests.Cli;
 using ClustermgrExporter.Web.Html;
 using ClustermgrSimulator.Storage;
 
@@ -116,7 +115,7 @@ public sealed partial class StatusPageTests
         {
             Config = new ExporterConfig { Clusters = [PollingFixture.Cluster("prod", "abc")] },
         };
-        await using var sends = await StatusSite.StartAsync(polled, alerting: Exposition.Samples.Alerting);
+        await using var sends = await StatusSite.StartAsync(polled, alerting: Samples.Alerting);
         Assert.Contains(
             "<p class=\"alerting\">This exporter sends the alerts to Alertmanager. By its own evaluation of all clusters: "
                 + "1 firing, 2 pending (",
@@ -126,7 +125,7 @@ public sealed partial class StatusPageTests
         // An exporter that is scraped may leave the sending of alerts to Prometheus.
         await using var scraped = await StatusSite.StartAsync(
             polled,
-            alerting: Exposition.Samples.Alerting with
+            alerting: Samples.Alerting with
             {
                 Sends = false,
             }

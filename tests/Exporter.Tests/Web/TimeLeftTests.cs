@@ -1,5 +1,4 @@
 using ClustermgrExporter.History;
-using ClustermgrExporter.Tests.Exposition;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Web;

@@ -1,7 +1,7 @@
 // Strict types for dashboard JSON, built from Grafana's published types. A test writes each dashboard as a literal of
 // type TypedDashboard and compiles it with tsc, which rejects unknown properties in literals.
 //
-// Exporter.Tests/Dashboards checks what the types cannot: queries are Record<string, unknown> in @grafana/schema (the
+// Exporter.Scenarios/Dashboards checks what the types cannot: queries are Record<string, unknown> in @grafana/schema (the
 // types of the Prometheus data source are not published with it), units and colours are any string, the values of
 // overrides and the options of transformations are unknown, and the grid and duplicate ids are not covered.
 import type {

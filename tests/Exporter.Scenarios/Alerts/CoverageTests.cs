@@ -1,0 +1,294 @@
+namespace ClustermgrExporter.Scenarios.Alerts;
+
+/// <summary>Checks that every alert is covered by simulated incidents, and has the annotations that on-call
+/// needs.</summary>
+public sealed partial class CoverageTests
+{
+    /// <summary>Alerts that report no fault, and so have no threshold.</summary>
+    private static readonly string[] WithoutLimit = [PromtoolRules.Watchdog, "TestPage"];
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public void EveryAlertHasATriggeringIncidentAndANearMissIncident()
+    {
+        var alerts = PromtoolRules.Shipped.Alerts.Except(WithoutLimit).Order(StringComparer.Ordinal).ToList();
+
+        Assert.Equal(
+            alerts,
+            Incidents.All.SelectMany(incident => incident.Raises).Except(WithoutLimit).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            alerts,
+            Incidents
+                .All.Select(incident => incident.JustBelow)
+                .OfType<string>()
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(Incidents.All.Count, Incidents.All.Select(incident => incident.Name).Distinct().Count());
+    }
+
+    [Trait("Run", "release")]
+    [Fact]
+    public async Task WatchdogFiresAtEveryStepEvenWithoutExporters()
+    {
+        var input = IncidentRun.Play(Incidents.Named("the-exporters-are-gone"));
+        var steps = Enumerable
+            .Range(0, input.Scrapes)
+            .Select(step => $"  - {{eval_time: {step * 15}s, alertname: ClustermgrWatchdog}}");
+
+        var (_, output) = await PromtoolRules.Shipped.TestAsync(input, Ct, steps.Prepend("  alert_rule_test:"));
+
+        Assert.Equal(input.Scrapes, Annotated().Count(output));
+    }
+
+    /// <summary>A rules file that is truncated between two rules still loads. The watchdog is the last rule, so its
+    /// absence reveals the truncation.</summary>
+    [Fact]
+    public async Task TruncatedRulesFileStillLoadsButLacksTheWatchdog()
+    {
+        Assert.Equal("Watchdog", PromtoolRules.Shipped.All[^1].Name);
+        Assert.Equal("Watchdog", AlertFiles.AlertNames[^1][AlertTimeline.Prefix.Length..]);
+
+        var text = AlertFiles.Text(AlertFiles.Rules);
+        using var folder = new TempFolder();
+        var cut = folder.Write(
+            "rules.yaml",
+            text[..text.IndexOf("  - alert: ClustermgrClusterBlind\n", StringComparison.Ordinal)]
+        );
+        var (exit, output) = await ExternalTool.RunAsync("promtool", ["check", "rules", cut], null, Ct);
+
+        Assert.Equal(0, exit);
+        Assert.Contains("SUCCESS", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("ClustermgrWatchdog", await File.ReadAllTextAsync(cut, Ct), StringComparison.Ordinal);
+    }
+
+    /// <summary>Without external labels, links point to an exporter, or to the repository's docs if no exporter is
+    /// up.</summary>
+    [Trait("Run", "release")]
+    [Theory]
+    [InlineData("both-followers-killed", "QuorumLost", "http://prod-exporter-1:19998", "/?cluster=prod")]
+    [InlineData("a-configuration-is-refused", "ConfigNotLoaded", "http://prod-exporter-1:19998", "/")]
+    [InlineData("the-exporters-beside-all-members-are-gone", "ExporterAbsent", "docs", null)]
+    public async Task AlertLinksPointToAnExporterWithoutExternalLabels(
+        string name,
+        string alert,
+        string root,
+        string? page
+    )
+    {
+        var incident = Incidents.Named(name);
+        var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
+        var rules = PromtoolRules.Shipped.With(PromtoolRules.Shipped.All.Where(rule => rule.Name == alert));
+
+        var (_, output) = await rules.TestAsync(
+            IncidentRun.Play(incident, incident.Watching),
+            Ct,
+            "  alert_rule_test:",
+            $"  - {{eval_time: {firing.From.TotalSeconds}s, alertname: Clustermgr{alert}}}"
+        );
+
+        var cluster = page?.TrimStart('/');
+        var runbook = $"runbook_url=\"{root}/runbooks.md{cluster}#clustermgr{alert.ToLowerInvariant()}\"";
+        Assert.Contains(runbook, output, StringComparison.Ordinal);
+        // The dashboard link is empty if no exporter monitors the cluster.
+        Assert.Contains($"dashboard_url=\"{(page is null ? "" : root + page)}\"", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>An embedded exporter does not export its URL, and /sd sets the instance label to a cluster name. Links
+    /// must then use the exporter_url target label.</summary>
+    [Fact]
+    public async Task AlertLinksUseTheExporterUrlFromServiceDiscovery()
+    {
+        var input = new InputSeries(TimeSpan.FromSeconds(15));
+        input.Add(
+            new Dictionary<string, string>
+            {
+                ["""clustermgr_exporter_build_info{job="j",instance="prod",exporter_url="http://host:1"}"""] = "1",
+            }
+        );
+
+        var (_, output) = await PromtoolRules.Shipped.TestAsync(
+            input,
+            Ct,
+            "  - {expr: 'clustermgr:url', eval_time: 0s}"
+        );
+
+        Assert.Contains("""instance="prod", job="j", url="http://host:1"}""", output, StringComparison.Ordinal);
+    }
+
+    [Fact, Trait("Run", "release")]
+    public async Task AlertLinksPointToTheExporterThatMonitorsTheCluster()
+    {
+        var input = new InputSeries(TimeSpan.FromSeconds(15));
+        for (var i = 0; i <= 48; i++)
+        {
+            const string Series = "clustermgr_member_certificate_expiry_timestamp_seconds";
+            var at = new Dictionary<string, string>
+            {
+                [Series + """{job="j",instance="2",cluster="b",member="m"}"""] = "5",
+            };
+            foreach (var (exporter, cluster) in (ReadOnlySpan<(int, string)>)[(1, "a"), (2, "b"), (3, "c")])
+            {
+                at[$$"""clustermgr_exporter_url_info{job="j",instance="{{exporter}}",url="http://e{{exporter}}"}"""] =
+                    "1";
+                at[$$"""clustermgr_up{job="j",instance="{{exporter}}",cluster="{{cluster}}",member="m"}"""] = "1";
+            }
+            input.Add(at);
+        }
+
+        var (_, output) = await PromtoolRules.Shipped.TestAsync(
+            input,
+            Ct,
+            "  alert_rule_test:",
+            "  - {eval_time: 11m, alertname: ClustermgrCertificateExpires}"
+        );
+
+        Assert.Contains("dashboard_url=\"http://e2/?cluster=b\"", output, StringComparison.Ordinal);
+        Assert.Contains("runbook_url=\"http://e2/runbooks.md?cluster=b#", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>An outdated exporter pages only if no up-to-date exporter monitors the same member.</summary>
+    [Theory, Trait("Run", "release")]
+    [InlineData("a", false)]
+    [InlineData("b", true)]
+    public async Task OutdatedExporterPagesOnlyForMembersThatNoNewerExporterMonitors(string member, bool fires)
+    {
+        var input = new InputSeries(TimeSpan.FromSeconds(15));
+        for (var i = 0; i <= 48; i++)
+        {
+            input.Add(
+                new Dictionary<string, string>
+                {
+                    ["""clustermgr_exporter_build_info{job="j",instance="old"}"""] = "1",
+                    ["""clustermgr_exporter_build_info{job="j",instance="new"}"""] = "1",
+                    ["""clustermgr_exporter_rules_version{job="j",instance="new"}"""] =
+                        $"{BuiltInRules.LoadShipped().Version}",
+                    ["""clustermgr_up{job="j",instance="new",cluster="prod",member="a"}"""] = "1",
+                    [$$"""clustermgr_up{job="j",instance="old",cluster="prod",member="{{member}}"}"""] = "1",
+                }
+            );
+        }
+
+        var (_, output) = await PromtoolRules.Shipped.TestAsync(
+            input,
+            Ct,
+            "  alert_rule_test:",
+            "  - {eval_time: 11m, alertname: ClustermgrExporterOutdated}"
+        );
+
+        Assert.Equal(fires, output.Contains("an exporter is older than the alert rules", StringComparison.Ordinal));
+    }
+
+    /// <summary>Renders each alert's annotations during an incident, and compares them with a golden file.</summary>
+    [Trait("Run", "release")]
+    [Fact]
+    public async Task EveryAlertRendersItsSummaryDescriptionAndLinks()
+    {
+        var rendered = new StringBuilder();
+        foreach (var alert in PromtoolRules.Shipped.Alerts.Except(WithoutLimit))
+        {
+            var incident = Incidents.FindShortest(incident => incident.Raises.Contains(alert))!;
+            var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
+            // These two fire only together with the symptoms of an outage.
+            var rules = PromtoolRules.Shipped.With(
+                PromtoolRules.Shipped.All.Where(rule =>
+                    rule.Name == alert
+                    || (alert is "Outage" or "MemberStillDown" && incident.Raises.Contains(rule.Name))
+                )
+            );
+
+            var (_, output) = await rules.TestAsync(
+                Matrix.Input(incident),
+                Ct,
+                "  external_labels: {docs_url: 'https://docs.example.com', grafana_url: 'https://grafana.example.com'}",
+                "  alert_rule_test:",
+                $"  - {{eval_time: {firing.From.TotalSeconds}s, alertname: Clustermgr{alert}}}"
+            );
+
+            var annotations = Annotation()
+                .Matches(Annotated().Match(output).Groups[1].Value)
+                .ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
+            Assert.True(annotations.Count > 0, $"{alert} in {incident.Name}: {output}");
+            Assert.Equal(
+                ["dashboard_url", "description", "runbook_url", "summary"],
+                annotations.Keys.Except(["command", "impact"]).Order(StringComparer.Ordinal)
+            );
+            Assert.Matches(
+                $@"^https://docs\.example\.com/runbooks\.md(\?cluster=(prod|second))?#clustermgr{alert.ToLowerInvariant()}$",
+                annotations["runbook_url"]
+            );
+            Assert.StartsWith(
+                "https://grafana.example.com/d/clustermgr-",
+                annotations["dashboard_url"],
+                StringComparison.Ordinal
+            );
+            rendered
+                .Append(alert)
+                .Append(" (")
+                .Append(incident.Name)
+                .Append(")\n  ")
+                .Append(annotations["summary"])
+                .Append("\n  ")
+                .Append(Spaces().Replace(annotations["description"], " ").Trim())
+                .Append('\n');
+        }
+        GoldenFile.AssertMatches("tests/Exporter.Scenarios/Golden/annotations.txt", rendered.ToString());
+    }
+
+    [Trait("Run", "release")]
+    [Fact]
+    public async Task AnnotationIgnoresASidecarThatCouldNotReadTheSwitch()
+    {
+        var input = IncidentRun.Play(
+            Incidents.Named("repair-is-off-and-an-exporter-cannot-read-it"),
+            ExporterPlacement.Sidecars
+        );
+
+        var (_, output) = await PromtoolRules.Shipped.TestAsync(
+            input,
+            Ct,
+            "  alert_rule_test:",
+            "  - {eval_time: 25m, alertname: ClustermgrRepairOffWithBrokenDisks}"
+        );
+
+        Assert.Contains("disk_repair is disabled, so they are not repaired.", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>The cluster name needs escaping in the exporter's output, in the rules and in their
+    /// templates.</summary>
+    [Trait("Run", "release")]
+    [Fact]
+    public async Task ClusterNameWithSpecialCharactersAppearsUnchangedInAnnotations()
+    {
+        var input = IncidentRun.Play(Incidents.Named("both-followers-killed"), name: "a\"b\\\n{{c}}");
+
+        var (_, output) = await PromtoolRules.Shipped.TestAsync(
+            input,
+            Ct,
+            "  alert_rule_test:",
+            "  - {eval_time: 3m, alertname: ClustermgrQuorumLost}"
+        );
+
+        Assert.Contains(
+            """summary="a\"b\\\n{{c}}: No client can write: quorum lost, 2 of 3 members are down""",
+            output,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "10.0.0.2:9998 is not responding. 10.0.0.3:9998 is not responding.",
+            output,
+            StringComparison.Ordinal
+        );
+    }
+
+    [GeneratedRegex("""^\s+Annotations:\{(.*)\}$""", RegexOptions.Multiline)]
+    private static partial Regex Annotated();
+
+    [GeneratedRegex("""(\w+)="((?:[^"\\]|\\.)*)"(?:, |$)""")]
+    private static partial Regex Annotation();
+
+    [GeneratedRegex(" {2,}")]
+    private static partial Regex Spaces();
+}

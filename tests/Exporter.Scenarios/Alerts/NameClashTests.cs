@@ -1,0 +1,40 @@
+namespace ClustermgrExporter.Scenarios.Alerts;
+
+/// <summary>Two clusters under one name. VariantTests shows that replicas and sidecars raise no such alert.</summary>
+public sealed class NameClashTests
+{
+    [Theory]
+    [InlineData("")]
+    [InlineData("beside", Traits = ["Run", "release"])]
+    public void ClustersThatDifferOnlyInTheirAddressesClashEvenAfterOneHasLostItsQuorum(string settings)
+    {
+        var other = CompactRulesTests
+            .Play(16, "", settings)
+            .Renamed(series => series.Replace("10.0.0.", "10.9.0.").Replace("prod-exporter", "other-exporter"));
+
+        var input = CompactRulesTests.Play(16, "8:00 kill 2 3", settings).Beside(other);
+
+        Assert.All(
+            [(Rules: Matrix.Compact, Severity: "critical"), (Matrix.Rules, Severity: "ticket")],
+            profile =>
+            {
+                var clash = Assert.Single(input.Evaluate(profile.Rules).Firings, alert => alert.Alert == "NameClash");
+                Assert.Equal((profile.Severity, 16), (clash.Severity, clash.To.Minutes));
+                Assert.InRange(clash.From.TotalMinutes, 5, 6);
+            }
+        );
+    }
+
+    [Theory]
+    [InlineData("twice")]
+    [InlineData("beside", Traits = ["Run", "release"])]
+    [InlineData("both", Traits = ["Run", "release"])]
+    public void AReplacedMemberAndALostExporterAreNoClash(string settings)
+    {
+        const string Steps = "1:00 kill 1; 2:00 remove 1; 2:10 voter 4; 2:10 start 4; 4:00 exporter 1 leave";
+
+        var timeline = CompactRulesTests.Play(14, Steps, settings).Evaluate(Matrix.Compact);
+
+        Assert.DoesNotContain("NameClash", timeline.Alerts);
+    }
+}

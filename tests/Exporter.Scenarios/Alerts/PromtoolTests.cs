@@ -1,0 +1,80 @@
+namespace ClustermgrExporter.Scenarios.Alerts;
+
+/// <summary>Checks that promtool and the exporter's own evaluator raise the same alerts, with the same labels and
+/// times.</summary>
+public sealed class PromtoolTests
+{
+    private const int BatchSize = 12;
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    /// <summary>Runs the shortest incident of each kind, all in one promtool run.</summary>
+    [Fact]
+    public async Task EvaluatorMatchesPromtoolForOneIncidentOfEachKind()
+    {
+        var sample = Incidents
+            .Kinds.Select(kind => kind.Where(IsSample).MinBy(incident => incident.Length))
+            .OfType<AlertIncident>()
+            .ToArray();
+        Assert.InRange(sample.Length, 10, Incidents.Kinds.Count);
+        await AssertSameCompactAsync([.. sample.SampleEvery(5)]);
+    }
+
+    /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its
+    /// threshold.</summary>
+    [Fact, Trait("Run", "release")]
+    public async Task EvaluatorMatchesPromtoolForEveryAlert() =>
+        await Parallel.ForEachAsync(
+            IncidentBatch.Split(
+                [
+                    .. PromtoolRules
+                        .Shipped.Alerts.SelectMany(alert =>
+                            new[]
+                            {
+                                Incidents.FindShortest(incident => incident.Raises.Contains(alert)),
+                                Incidents.FindShortest(incident => incident.JustBelow == alert),
+                            }
+                        )
+                        .OfType<AlertIncident>()
+                        .Distinct(),
+                ],
+                BatchSize
+            ),
+            new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = Ct },
+            async (batch, _) =>
+            {
+                await AssertSameCompactAsync(batch);
+                await AssertSameAsync(batch);
+            }
+        );
+
+    [Fact, Trait("Run", "release")]
+    public async Task EvaluatorMatchesPromtoolForEveryRecordedIncident()
+    {
+        foreach (var name in RecordedIncidents.Names)
+        {
+            Assert.Equal(
+                $"{RecordedIncidents.Timeline(name)}",
+                $"{await PromtoolRules.Shipped.PlayAsync(RecordedIncidents.Play(name), Ct)}"
+            );
+        }
+    }
+
+    private static bool IsSample(AlertIncident incident) =>
+        incident.StepSeconds == 15 && incident.Raises.Length > 0 && !IncidentBatch.StandsAlone(incident);
+
+    private static async Task AssertSameCompactAsync(AlertIncident[] incidents)
+    {
+        var timelines = await IncidentBatch.Create(incidents, Matrix.Alone).PlayAsync(PromtoolRules.Compact, null, Ct);
+
+        Assert.All(incidents, one => Assert.Equal($"{Matrix.CompactTimeline(one)}", $"{timelines[one.Name]}"));
+    }
+
+    private static async Task AssertSameAsync(AlertIncident[] incidents)
+    {
+        var timelines = await IncidentBatch
+            .Create(incidents, Matrix.Alone)
+            .PlayAsync(PromtoolRules.Shipped, Matrix.Well(incidents.MaxBy(incident => incident.Length)!), Ct);
+        Assert.All(incidents, incident => Assert.Equal($"{Matrix.Timeline(incident)}", $"{timelines[incident.Name]}"));
+    }
+}

@@ -1,4 +1,0 @@
-namespace ClustermgrExporter.Tests.Admin;
-
-/// <summary>Repeats the disk command tests with only one follower's URL, as in a sidecar's configuration.</summary>
-public sealed class SidecarDiskWriteTests() : DiskWriteTests(localMember: 2);

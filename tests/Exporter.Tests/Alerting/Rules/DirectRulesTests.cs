@@ -1,0 +1,45 @@
+namespace ClustermgrExporter.Tests.Alerting.Rules;
+
+/// <summary>Tests which alerts the exporter sends to Alertmanager itself, and which PromQL and template features its
+/// rule evaluator supports.</summary>
+public sealed class BuiltInRulesTests
+{
+    [Fact]
+    public void ExporterSendsEveryAlertExceptThoseDocumentedAsNotSent()
+    {
+        var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/alerting-reference.md"));
+        var block = text[text.IndexOf("<!-- begin: not sent -->", StringComparison.Ordinal)..];
+        block = block[..block.IndexOf("<!-- end -->", StringComparison.Ordinal)];
+        var named = Regex
+            .Matches(block, @"^\| (Clustermgr\w+) \|", RegexOptions.Multiline)
+            .Select(row => row.Groups[1].Value);
+        Assert.Equal(
+            BuiltInRules.LoadShipped().All.Where(rule => rule.Traits.NeedsPrometheus).Select(rule => rule.Name),
+            named
+        );
+
+        var shipped = BuiltInRules.LoadShipped();
+        var sent = BuiltInRules
+            .SelectClusterRules(shipped)
+            .All.Concat(BuiltInRules.SelectExporterRules(shipped).All)
+            .Where(rule => rule.IsAlert)
+            .Select(rule => rule.Name);
+        Assert.Equal(
+            PromtoolRules.Shipped.Alerts.Select(name => AlertTimeline.Prefix + name).Order(StringComparer.Ordinal),
+            sent.Concat(named).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            [
+                "ClustermgrClusterUnwatched",
+                "ClustermgrConfigNotLoaded",
+                "ClustermgrExporterCertificateExpires",
+                "ClustermgrExporterImpaired",
+                "ClustermgrExporterOutdated",
+                "ClustermgrRulesOutdated",
+                "ClustermgrWatchdog",
+                "clustermgr:url",
+            ],
+            BuiltInRules.SelectExporterRules(shipped).All.Select(rule => rule.Name).Order(StringComparer.Ordinal)
+        );
+    }
+}

@@ -1,0 +1,514 @@
+using ClustermgrExporter.Alerting.Rules.Editing;
+using ClustermgrExporter.RuleEngine.Templates;
+using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
+
+namespace ClustermgrExporter.Tests.Commands.RulesAndDashboards;
+
+/// <summary>Tests the rules command, which prints the alert rules with a site's customizations.</summary>
+public sealed class RulesCommandTests
+{
+    private const string ProfileHint = "These are the classic rules. For a new site, use --profile=compact.\n";
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public void ASiteCanRaiseTheNumberOfClustersThatKeepTheirOwnExporterAbsent() =>
+        Assert.Contains(
+            "unwatched:count > 500 #",
+            Print("--profile=compact", "--set=ExporterAbsent.clusters=500"),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void RulesCommandPrintsTheShippedFilesWithoutFlags()
+    {
+        Assert.Equal(AlertFiles.Text(AlertFiles.Rules), Print());
+        GoldenFile.AssertMatches("alerts/prometheus-rule.yaml", Print("--format=operator"));
+    }
+
+    [Theory]
+    [InlineData(
+        "--set=CommitWentBack.for=1h",
+        "--set \"CommitWentBack.for=1h\": the alert compares with the last hour"
+    )]
+    [InlineData(
+        "--set=NoLeader.for=5s",
+        "--set \"NoLeader.for=5s\": shipped with 45s, so that nothing normal fires it"
+    )]
+    [InlineData(
+        "--drop=Watchdog",
+        "--drop Watchdog: without it nobody notices that Prometheus or Alertmanager is dead"
+    )]
+    [InlineData("--set=NoLeader.for=2m", "")]
+    [InlineData("--drop=NoLeader", "")]
+    public void ShorteningAPageDelayOrDroppingTheWatchdogCausesAWarning(string flag, string warning)
+    {
+        var (exit, _, error) = CommandOutput.Run("rules", flag);
+
+        Assert.Equal(ExitCodes.Done, exit);
+        Assert.StartsWith(warning.Length > 0 ? $"warning: {warning}" : "", error, StringComparison.Ordinal);
+        Assert.Equal(warning.Length == 0, error == ProfileHint);
+    }
+
+    [Fact]
+    public void RepeatedSeverityAndSelectorFlagsAreCombined()
+    {
+        var text = Print(
+            "--severity=page=critical",
+            "--severity=ticket=warning",
+            "--selector=a=\"b\"",
+            "--selector=c=\"d\""
+        );
+
+        Assert.Equal(Print("--severity=page=critical,ticket=warning", "--selector=a=\"b\",c=\"d\""), text);
+        Assert.DoesNotContain("severity: ticket", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("severity: page", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--severity=page=a", "--severity=page=b")]
+    [InlineData("--selector=site=\"a\"", "--selector=site=\"b\"")]
+    public void LastValueWinsWhenASeverityOrSelectorNameIsRepeated(string first, string last) =>
+        Assert.Equal(Print(last), Print(first, last));
+
+    /// <summary>Mimir rejects a group with more rules than its configured limit.</summary>
+    [Fact]
+    public void NoGroupHasMoreThanFiftyRules() =>
+        Assert.All(
+            Regex.Split(Print(), "^ *- name: ", RegexOptions.Multiline)[1..],
+            group => Assert.InRange(Regex.Count(group, "^ *- (alert|record): ", RegexOptions.Multiline), 1, 50)
+        );
+
+    [Fact]
+    public void OutputFileIsReplacedOnlyOnSuccessAndKeepsItsSymlink()
+    {
+        using var folder = new TempFolder();
+        var before = Print().ReplaceLineEndings("\r\n");
+        var file = folder.Write("rules.yaml", before);
+        var link = Path.Combine(folder.Path, "link.yaml");
+        File.CreateSymbolicLink(link, "rules.yaml");
+
+        Assert.Equal(2, CommandOutput.Run("rules", $"--output={file}", "--drop=Nothing").Exit);
+        Assert.Equal(before, File.ReadAllText(file));
+
+        Assert.Equal((0, "", $"written to {link}\n"), CommandOutput.Run("rules", $"--output={link}"));
+        Assert.Equal(("rules.yaml", Print()), (new FileInfo(link).LinkTarget, File.ReadAllText(file)));
+        Assert.Equal([link, file], Directory.GetFileSystemEntries(folder.Path).Order());
+    }
+
+    /// <summary>An open file stands for a container's mount: both refer to the file, and not to its name.</summary>
+    [Theory, InlineData(0), InlineData(1 << 18)]
+    [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
+    public void OutputFileKeepsItsModeAndItsMounts(int emptyLines)
+    {
+        const UnixFileMode Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
+        using var folder = new TempFolder();
+        var file = folder.Write("rules.yaml", emptyLines == 0 ? "" : Print() + new string('\n', emptyLines));
+        File.SetUnixFileMode(file, Mode);
+        using var mounted = new StreamReader(File.Open(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+
+        Assert.Equal(0, CommandOutput.Run("rules", $"--output={file}").Exit);
+
+        Assert.Equal((Mode, Print()), (File.GetUnixFileMode(file), mounted.ReadToEnd()));
+    }
+
+    [Theory]
+    [InlineData("none/rules.yaml")]
+    [InlineData("taken")]
+    [InlineData("/dev/clustermgr.rules.yaml")]
+    public void UnwritableOutputPathFailsAndLeavesNoFiles(string name)
+    {
+        using var folder = new TempFolder();
+        var taken = Directory.CreateDirectory(Path.Combine(folder.Path, "taken")).FullName;
+        var file = Path.Combine(folder.Path, name);
+
+        var (exit, output, error) = CommandOutput.Run("rules", $"--output={file}");
+
+        Assert.Equal((1, ""), (exit, output));
+        Assert.StartsWith($"--output {file}: ", error, StringComparison.Ordinal);
+        Assert.Equal([taken], Directory.GetFileSystemEntries(folder.Path));
+    }
+
+    [Fact]
+    public void PrometheusRuleObjectContainsTheShippedRules()
+    {
+        var made = AlertFiles.Parse(Print("--format=operator", "--namespace=monitoring", "--label=release=kps"));
+
+        Assert.Equal("monitoring.coreos.com/v1", made.Text("apiVersion"));
+        Assert.Equal("PrometheusRule", made.Text("kind"));
+        Assert.Equal("monitoring", made.Map("metadata").Text("namespace"));
+        Assert.Equal("kps", made.Map("metadata").Map("labels").Text("release"));
+        Assert.Equal(AlertFiles.Yaml(AlertFiles.Rules), (YamlNode)made.Map("spec"));
+    }
+
+    [Fact]
+    public void PrometheusRuleOutputDoesNotIndentEmptyLinesAndEndsWithANewline() =>
+        Assert.EndsWith(
+            "spec:\n  groups:\n\n  - a: |\n      b\n",
+            new KubernetesObjects(null, []).Rule("groups:\n\n- a: |\n    b\n"),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void DropFlagRemovesOnlyTheAlertsAndTheirComments()
+    {
+        var lines = AlertFiles.Text(AlertFiles.Rules).Split('\n');
+        var printed = Print("--drop=DiskNotReplaced,ClustermgrWatchdog", "--drop=NoLeader").Split('\n');
+
+        Assert.Equal(
+            AlertFiles.AlertNames.Except(["ClustermgrDiskNotReplaced", "ClustermgrWatchdog", "ClustermgrNoLeader"]),
+            AlertFiles
+                .Parse(string.Join('\n', printed))
+                .List("groups")
+                .SelectMany(group => ((YamlMappingNode)group).List("rules"))
+                .Cast<YamlMappingNode>()
+                .Where(rule => rule.Children.ContainsKey("alert"))
+                .Select(rule => rule.Text("alert"))
+        );
+        const string comment = "  # A normal failover takes up to 36 s.";
+        Assert.Contains(comment, lines); // the comment above NoLeader, which is dropped
+        Assert.DoesNotContain(comment, printed);
+        Assert.Contains("# For your own rules and dashboards. You may delete this group.", printed);
+        // The remaining lines keep their order.
+        var at = -1;
+        Assert.All(
+            printed.Where(line =>
+                line.Contains("alert:", StringComparison.Ordinal) || line.StartsWith("  #", StringComparison.Ordinal)
+            ),
+            line => Assert.True((at = Array.IndexOf(lines, line, at + 1)) >= 0, line)
+        );
+    }
+
+    /// <summary>The first alert defines a YAML anchor that the other alerts refer to.</summary>
+    [Fact]
+    public void DroppingAnAlertKeepsTheYamlAnchorsThatOthersUse()
+    {
+        var before = Alert(Print(), "DiskBroken").Map("annotations").Text("dashboard_url");
+
+        var rules = Print("--drop=ClusterBlind,QuorumLost,ClusterUnwatched");
+
+        Assert.Equal(before, Alert(rules, "NoLeader").Map("annotations").Text("dashboard_url"));
+        Assert.Equal(before, Alert(rules, "ServiceOffline").Map("annotations").Text("dashboard_url"));
+        Assert.Contains(
+            "/d/clustermgr-exporter",
+            Alert(rules, "ExporterAbsent").Map("annotations").Text("dashboard_url"),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void SetFlagChangesDurationsSeveritiesAndThresholds()
+    {
+        var rules = Print(
+            "--set=DiskBroken.for=15m",
+            "--set=DiskBroken.keep_firing_for=90s",
+            "--set=ClustermgrTwoLeadersInOneTerm.for=30s", // the shipped rule has no "for"
+            "--set=NoLeader.keep_firing_for=1m", // the shipped rule has no keep_firing_for
+            "--set=WritableSpaceCritical.share=0.1",
+            "--set=WritableSpaceCritical.days=3",
+            "--set=TaskSwitchOff.severity=info",
+            "--severity=page=critical,ticket=warning"
+        );
+
+        Assert.Equal(("15m", "1m30s"), Times(rules, "DiskBroken"));
+        Assert.Equal(("30s", ""), Times(rules, "TwoLeadersInOneTerm"));
+        Assert.Equal(("45s", "1m"), Times(rules, "NoLeader"));
+        Assert.Equal(("10s", "30s"), Times(rules, "QuorumLost")); // as shipped
+        var space = Alert(rules, "WritableSpaceCritical").Text("expr");
+        Assert.Contains("clustermgr_space_writable:ratio) < 0.1 # threshold: share\n", space, StringComparison.Ordinal);
+        Assert.Contains("< 3 # threshold: days", space, StringComparison.Ordinal);
+        Assert.Equal("critical", Severity(rules, "DiskBroken"));
+        Assert.Equal("info", Severity(rules, "TaskSwitchOff"));
+        Assert.Equal("warning", Severity(rules, "TermChurn"));
+        Assert.Equal("none", Severity(rules, "Watchdog"));
+    }
+
+    [Fact]
+    public void LegacyThresholdNamesStillWorkOrCauseAWarning()
+    {
+        Assert.Equal(Print("--set=RepairStalled.seconds=28800"), Print("--set=RepairStalled.hours=8"));
+        Assert.Equal(Print("--set=DropStalled.seconds=36000"), Print("--set=DropStalled.hours=10"));
+
+        var (exit, output, error) = CommandOutput.Run(["rules", "--set=RepairHasNoTarget.share=0.2"]);
+
+        Assert.Equal((0, Print()), (exit, output));
+        Assert.StartsWith(
+            "warning: --set RepairHasNoTarget.share has no effect any more",
+            error,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void EveryThresholdCanBeSetToItsMinimumAndMaximum()
+    {
+        var shipped = RuleFile.Parse(AlertFiles.Text(AlertFiles.Rules));
+        Assert.All(
+            ClassicThresholds,
+            threshold =>
+            {
+                Assert.Equal(threshold.Alert, shipped.Find(threshold.Alert));
+                foreach (var value in (double[])[threshold.Min, threshold.Max])
+                {
+                    var text = value.ToString(CultureInfo.InvariantCulture);
+                    var rules = Print($"--set={threshold.Alert}.{threshold.Name}={text}");
+                    // The output must change, unless the bound equals the shipped value.
+                    Assert.Equal(
+                        rules == AlertFiles.Text(AlertFiles.Rules),
+                        threshold is { Alert: "BrokenInTwoIdcs" } && value == threshold.Min
+                    );
+                    Assert.Equal(
+                        Alert(AlertFiles.Text(AlertFiles.Rules), threshold.Alert)
+                            .Map("annotations")
+                            .Text("description"),
+                        Alert(rules, threshold.Alert).Map("annotations").Text("description")
+                    );
+                }
+            }
+        );
+    }
+
+    [Fact]
+    public void UrlFlagsSetTheRunbookAndDashboardLinks()
+    {
+        var rules = Print("--runbook-url=https://wiki/runbooks", "--dashboard-url=https://grafana.example.com/");
+        var alert = Alert(rules, "TermChurn").Map("annotations");
+        Assert.Equal("https://wiki/runbooks#clustermgrtermchurn", RenderRunbook(alert));
+        Assert.Equal(
+            "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}",
+            alert.Text("dashboard_url")
+        );
+        Assert.Equal(
+            "https://grafana.example.com/d/clustermgr-exporter",
+            Alert(rules, "ConfigNotLoaded").Map("annotations").Text("dashboard_url")
+        );
+        Assert.DoesNotContain("externalLabels", rules, StringComparison.Ordinal);
+        Assert.Equal(
+            "https://wiki/clustermgrtermchurn.html",
+            RenderRunbook(Alert(Print("--runbook-url=https://wiki/{alert}.html"), "TermChurn").Map("annotations"))
+        );
+
+        static string RenderRunbook(YamlMappingNode annotations) =>
+            AlertTemplate
+                .Parse(annotations.Text("runbook_url"))
+                .Render(
+                    new(
+                        new Dictionary<string, string> { ["alertname"] = "TermChurn" },
+                        new Dictionary<string, string>(),
+                        1,
+                        _ => []
+                    )
+                );
+    }
+
+    /// <summary>The selector applies to expressions and to queries in annotations, but not to recorded
+    /// series.</summary>
+    [Fact]
+    public void SelectorIsAddedToEveryExportedSeriesButNotToRecordedSeries()
+    {
+        const string Matchers = "job=\"cm\",dc=~\"eu|us\"";
+        var rules = Print($"--selector={{{Matchers}}}");
+        Assert.StartsWith(CustomRules.SelectorComment, rules, StringComparison.Ordinal);
+
+        var series = Regex.Matches(rules, "(?<![a-z0-9_:])clustermgr_[a-z0-9_]+(?![a-z0-9_:])");
+        Assert.NotEmpty(series);
+        Assert.All(
+            series,
+            match =>
+            {
+                var rest = rules[(match.Index + match.Length)..];
+                Assert.True(
+                    rest.StartsWith($"{{{Matchers}", StringComparison.Ordinal)
+                        || rest.StartsWith(
+                            $"{{{Matchers.Replace("\"", "\\\"", StringComparison.Ordinal)}",
+                            StringComparison.Ordinal
+                        ),
+                    rules[Math.Max(0, match.Index - 100)..(match.Index + match.Length + 60)]
+                );
+            }
+        );
+        Assert.DoesNotMatch(":[a-z0-9_]+\\{job=", rules);
+    }
+
+    [Theory]
+    [InlineData("--set=DiskBrokn.for=1m", "--set: there is no alert \"DiskBrokn\"; did you mean \"DiskBroken\"?")]
+    [InlineData("--drop=Nonsense", "--drop: there is no alert \"Nonsense\"; the runbooks list them all")]
+    [InlineData(
+        "--set=DiskBroken.fro=1m",
+        "--set \"DiskBroken.fro=1m\": DiskBroken has no \"fro\"; did you mean \"for\"?"
+    )]
+    [InlineData(
+        "--set=DiskBroken.for=5",
+        "--set \"DiskBroken.for=5\": it must be a duration from 0s to 30d, such as 15m"
+    )]
+    [InlineData(
+        "--set=DiskBroken.for=31d",
+        "--set \"DiskBroken.for=31d\": it must be a duration from 0s to 30d, such as 15m"
+    )]
+    [InlineData(
+        "--set=TermChurn.elections=2.5",
+        "--set \"TermChurn.elections=2.5\": it must be a whole number from 2 to 1000 elections in 15 minutes"
+    )]
+    [InlineData(
+        "--set=IdcBottleneck.share=NaN",
+        "--set \"IdcBottleneck.share=NaN\": it must be a number from 0.001 to 0.5 share of the chunks"
+    )]
+    [InlineData("--set=DiskBroken", "--set \"DiskBroken\" is not an ALERT.KEY=VALUE; write NoQuorumMargin.for=15m")]
+    [InlineData(
+        "--set=DiskBroken.severity=a b",
+        "--set \"DiskBroken.severity=a b\": that is not a severity; write DiskBroken.severity=ticket"
+    )]
+    [InlineData(
+        "--severity=pgae=critical",
+        "--severity \"pgae\" is not a severity of the rules; did you mean \"page\"?"
+    )]
+    [InlineData("--severity=page", "--severity \"page\" is not an OLD=NEW; write page=critical")]
+    [InlineData("--severity=page=null", "--severity \"page=null\" is not an OLD=NEW; write page=critical")]
+    [InlineData("--severity=page=1", "--severity \"page=1\" is not an OLD=NEW; write page=critical")]
+    [InlineData("--format=yaml", "--format is \"yaml\"; known: prometheus, operator")]
+    [InlineData(
+        "--namespace=x",
+        "--namespace and --label apply only to Kubernetes objects; give --format=operator too"
+    )]
+    [InlineData(
+        "--runbook-url=wiki",
+        "--runbook-url \"wiki\" is not an http or https URL; write one such as https://grafana.example.com"
+    )]
+    [InlineData("--runbook-url=https://a/{{ x }}", "--runbook-url \"https://a/{{ x }}\" is not an http or https URL")]
+    [InlineData("--selector=job=cm", "--selector is \"job=cm\"; write matchers as in PromQL, ")]
+    [InlineData("--selector=job=\"a\\\\d\"", "--selector is ")]
+    [InlineData("--selector=job=\"a\" or x=\"b\"", "--selector is ")]
+    public void InvalidRulesFlagFailsWithAnErrorAndPrintsNoRules(string flag, string expected)
+    {
+        var errors = Errors(flag);
+        Assert.StartsWith(expected, errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void DuplicateKubernetesLabelIsAnError() =>
+        Assert.Equal(
+            "--label app.kubernetes.io/name is there already\n--label a is there already\n",
+            Errors("--format=operator", "--label=app.kubernetes.io/name=x", "--label=a=b", "--label=a=c")
+        );
+
+    [Fact]
+    public void SeverityMappingAlsoAppliesToSeveritiesGivenWithSet() =>
+        Assert.Equal(
+            "warning",
+            Severity(Print("--severity=ticket=warning", "--set=DiskBroken.severity=ticket"), "DiskBroken")
+        );
+
+    [Fact]
+    public void AllInvalidFlagsAreReportedAtOnce() =>
+        Assert.Equal(3, Errors("--drop=A", "--set=B.for=1m", "--selector=x").TrimEnd().Split('\n').Length);
+
+    [Theory]
+    [InlineData("--selector=job=\"cm\",datacenter!~\"test.*\"")]
+    [InlineData("--severity=page=critical,ticket=warning", "--drop=NoLeader,QuorumLost")]
+    [InlineData("--runbook-url=https://wiki/{alert}", "--dashboard-url=https://g.example.com")]
+    public Task PromtoolAcceptsRulesCustomizedByFlags(params string[] flags) => AcceptedAsync(flags);
+
+    [Fact]
+    public Task PromtoolAcceptsChangedDurationsAndThresholdsForEveryAlert() =>
+        AcceptedAsync([
+            .. AlertFiles.AlertNames.SelectMany(alert =>
+                (string[])[$"--set={alert}.for=0s", $"--set={alert}.keep_firing_for=2h30m"]
+            ),
+            .. ClassicThresholds.Select(threshold =>
+                string.Create(CultureInfo.InvariantCulture, $"--set={threshold.Alert}.{threshold.Name}={threshold.Max}")
+            ),
+        ]);
+
+    private static IEnumerable<RuleThreshold> ClassicThresholds =>
+        RuleThresholds.All.Where(threshold => threshold.Alert != "ExporterAbsent");
+
+    private static async Task AcceptedAsync(string[] flags)
+    {
+        using var folder = new TempFolder();
+        var file = folder.Write("rules.yaml", Print(flags));
+        var (exit, toolOutput) = await ExternalTool.RunAsync(
+            "promtool",
+            ["check", "rules", "--lint=all", "--lint-fatal", file],
+            null,
+            Ct
+        );
+        Assert.True(exit == 0, toolOutput);
+    }
+
+    private static string Print(params string[] flags)
+    {
+        var (exit, output, error) = CommandOutput.Run(["rules", .. flags]);
+        Assert.Equal(0, exit);
+        Assert.Equal(
+            !flags.Any(flag => flag.StartsWith("--profile", StringComparison.Ordinal)),
+            error.EndsWith(ProfileHint, StringComparison.Ordinal)
+        );
+        error = error.Replace(ProfileHint, "", StringComparison.Ordinal);
+        error = Regex.Replace(error, "(?m)^warning: .*\n", ""); // ignore warnings about short delays and the watchdog
+        // Renaming the page severity prints a reminder to update the Alertmanager route.
+        var pages = flags.LastOrDefault(flag => flag.StartsWith("--severity=page=", StringComparison.Ordinal));
+        Assert.StartsWith(
+            pages is null ? "" : $"Paging alerts have severity=\"{pages.Split('=', ',')[2]}\": " + "match it",
+            error,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(pages is null, error.Length == 0);
+        return output;
+    }
+
+    private static string Errors(params string[] flags)
+    {
+        var (exit, output, error) = CommandOutput.Run(["rules", .. flags]);
+        Assert.Equal((2, ""), (exit, output));
+        return error;
+    }
+
+    private static YamlMappingNode Alert(string rules, string name) =>
+        AlertFiles
+            .Parse(rules)
+            .List("groups")
+            .SelectMany(group => ((YamlMappingNode)group).List("rules"))
+            .Cast<YamlMappingNode>()
+            .Single(rule =>
+                rule.Children.TryGetValue("alert", out var alert) && alert.ToString() == $"Clustermgr{name}"
+            );
+
+    private static (string For, string KeepFiringFor) Times(string rules, string name)
+    {
+        var alert = Alert(rules, name);
+        string Text(string key) => alert.Children.TryGetValue(key, out var value) ? value.ToString() : "";
+        return (Text("for"), Text("keep_firing_for"));
+    }
+
+    private static string Severity(string rules, string name) => Alert(rules, name).Map("labels").Text("severity");
+
+    [Theory]
+    [InlineData("env!=\"test\"", "env!=\"dev\"", "env!=\"test\",env!=\"dev\"")]
+    [InlineData("env=~\"p.*\"", "env=\"prod\"", "env=~\"p.*\",env=\"prod\"")]
+    [InlineData("env=\"test\"", "env=\"prod\"", "env=\"prod\"")]
+    public void LaterSelectorReplacesAnEarlierOneOnlyWhenBothAreEqualityMatchers(
+        string first,
+        string second,
+        string applied
+    ) =>
+        Assert.Contains(
+            $"clustermgr_up{{{applied}}}",
+            Print($"--selector={first}", $"--selector={second}"),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void ASelectorLeavesUrlsAndLabelValuesAlone()
+    {
+        const string Url = "https://wiki.example.com/process_docs/http_api";
+
+        var rules = Print("--selector=job=\"cm\"", $"--runbook-url={Url}", $"--dashboard-url={Url}");
+
+        Assert.Contains(Url, rules, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"(process_docs|http_api)\{job", rules);
+        Assert.Equal(
+            "clustermgr_up{job=\"cm\",outcome=\"http_error\"}",
+            SelectorText.Parse(["job=\"cm\""], [])!.AddTo("clustermgr_up{outcome=\"http_error\"}")
+        );
+    }
+}

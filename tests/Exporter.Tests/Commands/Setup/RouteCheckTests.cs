@@ -1,0 +1,86 @@
+using ClustermgrExporter.Commands.Setup;
+
+namespace ClustermgrExporter.Tests.Commands.Setup;
+
+public sealed class RouteCheckTests
+{
+    private const string Critical = "{ matchers: [severity=critical], receiver: pager }";
+
+    [Theory]
+    [InlineData("compact", Critical, null)]
+    [InlineData("classic", Critical, "failed")]
+    [InlineData("classic", "", null)]
+    [InlineData("compact", "{ matchers: [alertname=~Clustermgr.+] }, " + Critical, "warning")]
+    public void PagesThatMissTheRouteForCriticalAlertsAreReported(string profile, string routes, string? expected) =>
+        Assert.Equal(expected, WithRoutes(routes).CheckSeverity(GetPages(profile))?.Status);
+
+    [Fact]
+    public void GroupsThatJoinClustersAreFoundInDeepRoutesWithLongIntervals()
+    {
+        var routes = Enumerable
+            .Range(0, 9)
+            .Aggregate("{ group_by: [alertname], group_interval: 1w }", (inner, _) => $"{{ routes: [{inner}] }}");
+
+        Assert.Matches("different clusters .* 7d", WithRoutes(routes).CheckGrouping(GetPages("compact"))?.Detail);
+    }
+
+    [Theory]
+    [InlineData("30s", "warning"), InlineData("1m", null)]
+    public void AGroupIntervalBelowAMinuteIsAWarning(string interval, string? expected) =>
+        Assert.Equal(
+            expected,
+            WithRoutes($"{{ group_interval: {interval} }}").CheckInterval(GetPages("compact"))?.Status
+        );
+
+    [Theory]
+    [InlineData(1, "warning"), InlineData(2, null)]
+    public void MoreInstancesThanAddressesAreAWarning(int addresses, string? expected)
+    {
+        var status = JsonElement.Parse(
+            """
+            { "config": { "original": "route: {}" }, "cluster": { "name": "a", "peers": [{ "name": "a" }, { "name": "b" }] } }
+            """
+        );
+
+        Assert.Equal(expected, new AlertmanagerStatus(status).CheckPeers(addresses)?.Status);
+    }
+
+    [Fact]
+    public void TheExampleHasTheClassicRoutesAndARouteForPowerOutageHasNot()
+    {
+        var (example, pages) = (Parse(AlertFiles.Text("alerts/alertmanager.example.yaml")), GetPages("classic"));
+
+        Assert.True(example.HasClassicRoutes(pages));
+        Assert.Null(example.CheckGrouping(pages) ?? example.CheckSeverity(pages) ?? example.CheckInterval(pages));
+        Assert.False(WithRoutes("{ matchers: [alertname=PowerOutage] }").HasClassicRoutes(pages));
+    }
+
+    [Theory]
+    [InlineData("times: [{ start_time: '09:00', end_time: '24:00' }], weekdays: ['monday:friday']", true)]
+    [InlineData("times: [{ start_time: '09:00', end_time: '17:00' }]", false)]
+    [InlineData("weekdays: [saturday, sunday]", false)]
+    [InlineData("days_of_month: ['-1'], months: ['10:12'], years: ['2026']", true)]
+    [InlineData("days_of_month: ['1:-2']", false)]
+    public void ATimeIntervalContainsAThursdayAtFiveOnlyIfAllItsFieldsDo(string interval, bool expected)
+    {
+        var config = TrustedYaml.Parse($"time_intervals: [{{ name: a, time_intervals: [{{ {interval} }}] }}]", "");
+
+        Assert.Equal(expected, TimeIntervals.Contains(config, "a", new(2026, 12, 31, 17, 0, 0, TimeSpan.Zero)));
+    }
+
+    private static List<Dictionary<string, string>> GetPages(string profile) =>
+        AlertSetup
+            .FromConfig(new() { Clusters = [], RuleSettings = new(RuleProfile.Parse(profile, out _)!, []) }, null)
+            .GetPages("prod");
+
+    private static AlertmanagerStatus WithRoutes(string routes) =>
+        Parse(
+            $$"""
+            route: { receiver: mail, routes: [{{routes}}] }
+            receivers: [{ name: mail, email_configs: [{}] }, { name: pager, webhook_configs: [{}] }]
+            """
+        );
+
+    private static AlertmanagerStatus Parse(string original) =>
+        new(JsonSerializer.SerializeToElement(new { config = new { original } }));
+}

@@ -1,5 +1,0 @@
-namespace ClustermgrExporter.Tests.Dashboards;
-
-/// <summary>One query of a panel.</summary>
-/// <param name="Instant">True for an instant query, false for a range query.</param>
-internal sealed record PanelQuery(string Panel, string RefId, string Expression, bool Instant);

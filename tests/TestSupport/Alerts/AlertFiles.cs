@@ -1,0 +1,68 @@
+using YamlNode = YamlDotNet.RepresentationModel.YamlNode;
+
+namespace ClustermgrExporter.Tests.Support;
+
+/// <summary>Reads the repository's files under alerts/ and docs/.</summary>
+internal static class AlertFiles
+{
+    public const string Rules = "alerts/clustermgr.rules.yaml";
+
+    /// <summary>The alert rules, in file order.</summary>
+    public static IReadOnlyList<YamlMappingNode> Alerts { get; } = [.. Of("alert")];
+
+    public static IReadOnlyList<string> AlertNames => [.. Alerts.Select(alert => alert.Text("alert"))];
+
+    /// <summary>The pages that only the compact rules have, in file order.</summary>
+    public static IEnumerable<string> CompactPages =>
+        Matrix.Compact.All.Where(rule => rule.Severity == "critical").Select(rule => rule.Name).Except(AlertNames);
+
+    /// <summary>The metric names that an expression may use: exported metrics and recording rules, except those in the
+    /// optional compatibility group.</summary>
+    public static IReadOnlySet<string> SeriesNames =>
+        Catalogue
+            .Cluster.Select(entry => entry.Family.Name)
+            .Concat(ExporterSeries.All.Select(series => series.Name))
+            .Concat(Of("record", but: "clustermgr-compatibility").Select(rule => rule.Text("record")))
+            .ToHashSet();
+
+    public static string InRepository(string path) => Path.Combine(GoldenFile.GetRepositoryRoot(), path);
+
+    public static string Text(string path) => File.ReadAllText(InRepository(path));
+
+    public static YamlMappingNode Yaml(string path) => Parse(Text(path));
+
+    public static YamlMappingNode Parse(string yaml)
+    {
+        var stream = new YamlStream();
+        stream.Load(new StringReader(yaml));
+        return (YamlMappingNode)stream.Documents.Single().RootNode;
+    }
+
+    public static string Text(this YamlMappingNode node, string key) => ((YamlScalarNode)node.Children[key]).Value!;
+
+    /// <summary>Returns the mapping under the key, including entries inherited through a YAML merge key.</summary>
+    public static YamlMappingNode Map(this YamlMappingNode node, string key) =>
+        (YamlMappingNode)node.Children[key] is var map && map.Children.TryGetValue("<<", out var merged)
+            ? new(
+                map.Children.Where(entry => entry.Value != merged)
+                    .Concat(((YamlMappingNode)merged).Children)
+                    .DistinctBy(entry => entry.Key)
+            )
+            : map;
+
+    /// <summary>Returns the list under the key, or an empty list if the key is missing.</summary>
+    public static IEnumerable<YamlNode> List(this YamlMappingNode node, string key) =>
+        node.Children.TryGetValue(key, out var list) ? ((YamlSequenceNode)list).Children : [];
+
+    public static IEnumerable<string> Words(this YamlMappingNode node, string key) =>
+        node.List(key).Select(word => ((YamlScalarNode)word).Value!);
+
+    private static IEnumerable<YamlMappingNode> Of(string kind, string but = "") =>
+        Yaml(Rules)
+            .List("groups")
+            .Cast<YamlMappingNode>()
+            .Where(group => group.Text("name") != but)
+            .SelectMany(group => group.List("rules"))
+            .Cast<YamlMappingNode>()
+            .Where(rule => rule.Children.ContainsKey(kind));
+}

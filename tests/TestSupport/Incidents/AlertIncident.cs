@@ -1,0 +1,150 @@
+namespace ClustermgrExporter.Tests.Support;
+
+/// <summary>A simulated incident, and the exact set of alerts that it must raise.</summary>
+/// <param name="Name">Also names the incident's section in timelines.txt.</param>
+/// <param name="Lasts">Duration, for example "12:00" or "6:00:00".</param>
+/// <param name="Raises">Alert names without the "Clustermgr" prefix; empty if no alert may fire.</param>
+internal sealed record AlertIncident(string Name, string Lasts, string[] Raises, Action<IncidentRun> Script)
+{
+    private static readonly string[] OutageSymptoms =
+    [
+        "ClusterBlind",
+        "QuorumLost",
+        "NoLeader",
+        "MemberHangs",
+        "ClientsCannotWrite",
+        "ClientsCannotRead",
+        "ProxiesDown",
+    ];
+
+    public string[] Raises
+    {
+        get => HasNoOutage ? field : AddOutage(field);
+        init;
+    } = Raises;
+
+    /// <summary>The pages of the compact rules, sorted; null if only the timeline records them.</summary>
+    public string[]? Pages { get; init; }
+
+    /// <summary>The same with sidecars, if they differ.</summary>
+    public string[]? PagesWithSidecars { get; init; }
+
+    public string[]? PagesWithReplicas { get; init; }
+
+    public bool DecidesTickets { get; init; }
+
+    /// <summary>The tickets that the compact rules must deliver as ClustermgrTicket, sorted.</summary>
+    public IEnumerable<string> Tickets => Matrix.TicketNames.Intersect(Raises).Remove(OnlyClassic);
+
+    /// <summary>A ticket that becomes due when no exporter is left to decide it.</summary>
+    public string OnlyClassic { get; init; } = "";
+
+    /// <summary>Symptoms fire without Outage if the configuration has a mistake, or delays their page.</summary>
+    public bool HasNoOutage { get; init; }
+
+    public PagingSettings Paging { get; init; } = PagingSettings.Default;
+
+    /// <summary>Adds the Outage alert, which must fire exactly when one of its symptom alerts does.</summary>
+    public static string[] AddOutage(string[] alerts) =>
+        alerts.Intersect(OutageSymptoms).Any() ? [.. alerts.Union(["Outage"])] : alerts;
+
+    /// <summary>The interval between scrapes, which is also the interval between rule evaluations.</summary>
+    public double StepSeconds { get; init; } = 15;
+
+    public double PollSeconds { get; init; } = 5;
+
+    /// <summary>True if no task switch changes and all members respond. The switches are then polled only every five
+    /// minutes, which speeds up the test.</summary>
+    public bool SwitchesAreStatic { get; init; }
+
+    /// <summary>True if disks, services and schedulers do not change. They are then polled only every five
+    /// minutes.</summary>
+    public bool StorageIsStatic { get; init; }
+
+    /// <summary>Number of members in the exporters' configuration.</summary>
+    public int Members { get; init; } = 3;
+
+    /// <summary>An extra configured address that duplicates one of the members, or null if there is none.</summary>
+    public string? Duplicate { get; init; }
+
+    /// <summary>The expected state of each task switch, as set in the exporter's configuration.</summary>
+    public ImmutableSortedDictionary<string, bool> Tasks { get; init; } = ImmutableSortedDictionary<string, bool>.Empty;
+
+    public Func<SimulatorOptions, SimulatorOptions> Shape { get; init; } = Quick;
+
+    /// <summary>The alerts expected when each member has a sidecar exporter. If null, they equal
+    /// <see cref="Raises"/>.</summary>
+    public string[]? RaisesWithSidecars { get; init; }
+
+    /// <summary>How exporters are deployed when <see cref="Matrix"/> simulates this incident.</summary>
+    public ExporterPlacement Watching { get; init; }
+
+    /// <summary>Returns true at times when Prometheus scrapes without honor_labels and the target has its own
+    /// <see cref="ClashingLabel"/>. If null, labels never clash.</summary>
+    public Func<TimeSpan, bool>? LabelsClash { get; init; }
+
+    public string ClashingLabel { get; init; } = "cluster";
+
+    /// <summary>An optional incident that happens in a second cluster at the same time.</summary>
+    public AlertIncident? Also { get; init; }
+
+    /// <summary>Whether this second cluster has the name of the first.</summary>
+    public bool IsNamesake { get; init; }
+
+    /// <summary>The alert whose threshold this incident almost reaches, or null if there is none.</summary>
+    public string? JustBelow { get; init; }
+
+    /// <summary>Gives the cluster the label simulated="true", as the demo and rehearse commands do.</summary>
+    public bool Simulated { get; init; }
+
+    /// <summary>The interval between volume scans. Zero disables them.</summary>
+    public TimeSpan VolumeScan { get; init; }
+
+    /// <summary>Whether the exporters read the counters of the three access services.</summary>
+    public bool Access { get; init; }
+
+    /// <summary>Whether a canary writes through the access service of z0.</summary>
+    public bool Canary { get; init; }
+
+    /// <summary>True if each step represents several scrapes, so the long step must not be reported as slow
+    /// scraping.</summary>
+    public bool Condensed => StepSeconds > 30 && !Raises.Contains("ScrapeTooSlow");
+
+    /// <summary>True if no blobnode or service process fails. Hosts are then probed only every five minutes.</summary>
+    public bool HostsAreStatic { get; init; }
+
+    /// <summary>True if no step touches a disk or its host. IO counters are then read only every five
+    /// minutes.</summary>
+    public bool DisksAreStatic { get; init; }
+
+    /// <summary>The cause for which IncidentTests uses this incident as the example. Empty for all other
+    /// incidents.</summary>
+    public string Cause { get; init; } = "";
+
+    public TimeSpan Length => IncidentRun.Time(Lasts);
+
+    /// <summary>Makes clustermgr refresh disk statistics every 10 s instead of every 300 s, so that incidents can be
+    /// shorter.</summary>
+    public static SimulatorOptions Quick(SimulatorOptions options) =>
+        options with
+        {
+            RefreshInterval = TimeSpan.FromSeconds(10),
+        };
+
+    public AlertIncident WithDefaultIntervals() =>
+        this with
+        {
+            SwitchesAreStatic = false,
+            StorageIsStatic = false,
+            HostsAreStatic = false,
+            DisksAreStatic = false,
+        };
+
+    public AlertIncident WithVariantTickets() =>
+        this with
+        {
+            DecidesTickets = Tickets.Intersect(Incidents.VariantTickets).Any(),
+        };
+
+    public override string ToString() => Name;
+}

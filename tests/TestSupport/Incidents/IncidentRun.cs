@@ -1,0 +1,271 @@
+using Clustermgr.Sources.Sidecars;
+using ClustermgrExporter.Web.Api;
+
+namespace ClustermgrExporter.Tests.Support;
+
+/// <summary>One simulation of an incident: the cluster, its exporters and a manual clock.</summary>
+internal sealed class IncidentRun : IDisposable
+{
+    /// <summary>promtool's clock starts at the Unix epoch, and rules compare it with the exporter's
+    /// timestamps.</summary>
+    public static readonly DateTimeOffset StartTime = DateTimeOffset.UnixEpoch;
+
+    /// <summary>Scrapes come this long after a poll starts, so that the members have responded.</summary>
+    public static readonly TimeSpan ScrapeOffset = TimeSpan.FromSeconds(2.5);
+
+    /// <summary>Rules derive the scrape interval from how often this series is scraped.</summary>
+    private const string Interval = "clustermgr_exporter_build_info{";
+
+    /// <summary>The poll interval for data that does not change during the incident.</summary>
+    private static readonly TimeSpan Resting = TimeSpan.FromMinutes(5);
+
+    private readonly ManualClock _clock = new(StartTime);
+    private readonly List<AnswerEdit> _edits = [];
+    private readonly PriorityQueue<Action, (TimeSpan At, int Order)> _acts = new();
+
+    private IncidentRun(
+        AlertIncident incident,
+        ExporterPlacement watching,
+        string name,
+        Func<SimulatorOptions, SimulatorOptions> shape
+    )
+    {
+        Cluster = new SimulatedCluster(shape(incident.Shape(new SimulatorOptions { FirstLeader = 1 })), _clock);
+        Watchers =
+        [
+            .. Configs(incident, watching, name)
+                .Select(
+                    (config, i) =>
+                        new SimulatedExporter(
+                            $"{string.Concat(name.Where(char.IsAsciiLetter))}-exporter-{i + 1}:19998",
+                            config,
+                            () =>
+                                new EditedMembers(
+                                    new SidecarHandler(
+                                        Cluster,
+                                        _clock,
+                                        watching == ExporterPlacement.Sidecars ? (ulong)i + 1 : null
+                                    )
+                                    {
+                                        FindReport = FindReport,
+                                    },
+                                    _edits
+                                ),
+                            _clock
+                        )
+                        {
+                            DecidesTickets = incident.DecidesTickets,
+                        }
+                ),
+        ];
+        incident.Script(this);
+    }
+
+    public SimulatedCluster Cluster { get; }
+
+    /// <summary>The running exporters. Sidecars are in member order.</summary>
+    public List<SimulatedExporter> Watchers { get; }
+
+    /// <summary>Simulates the incident and returns the series that Prometheus would have scraped.</summary>
+    /// <param name="whenWorse">Called with the first exporter's registry whenever the number of active conditions
+    /// reaches a new maximum.</param>
+    public static InputSeries Play(
+        AlertIncident incident,
+        ExporterPlacement watching = ExporterPlacement.Central,
+        string name = "prod",
+        Func<SimulatorOptions, SimulatorOptions>? shape = null,
+        Action<TimeSpan, ClusterAnalysis>? watch = null,
+        Action<ClusterRegistry>? whenWorse = null
+    )
+    {
+        using var run = new IncidentRun(incident, watching, name, shape ?? (options => options));
+        var interval = TimeSpan.FromSeconds(incident.StepSeconds);
+        var input = new InputSeries(interval);
+        var (worst, length, isCondensed) = (-1, incident.Length, incident.Condensed);
+        run.RunTo(ScrapeOffset);
+        for (var at = TimeSpan.Zero; at <= length; at += interval)
+        {
+            run.RunTo(at + ScrapeOffset);
+            if (run.Watchers is [{ Analysis: { } analysis }, ..])
+            {
+                watch?.Invoke(at, analysis);
+                var holding = analysis.Diagnosis.Conditions.Count(condition => condition.State == ConditionState.Yes);
+                if (holding > worst)
+                {
+                    worst = holding;
+                    whenWorse?.Invoke(run.Watchers[0].Registry);
+                }
+            }
+            var scraped = run
+                .Watchers.SelectMany(watcher => watcher.Scrape())
+                .Where(sample => !isCondensed || !sample.Key.StartsWith(Interval, StringComparison.Ordinal));
+            input.Add(
+                incident.LabelsClash?.Invoke(at) is true
+                    ? scraped.Select(sample =>
+                        KeyValuePair.Create(Renamed(sample.Key, incident.ClashingLabel), sample.Value)
+                    )
+                    : scraped
+            );
+        }
+        foreach (var watcher in run.Watchers)
+        {
+            watcher.Stop();
+        }
+        return input;
+    }
+
+    /// <summary>Schedules an action at a time given as minutes and seconds, such as "2:00".</summary>
+    public void At(string time, Action act) => _acts.Enqueue(act, (Time(time), _acts.Count));
+
+    /// <summary>Modifies a member's /stat responses during a period. A null member means all members.</summary>
+    public void Stat(string from, string to, ulong? member, Action<JsonNode> change) =>
+        Edit(from, to, member, "/stat", change);
+
+    /// <summary>Delays all /stat responses, which the simulator otherwise sends before any other read starts.</summary>
+    public void DelayStat(TimeSpan latency) =>
+        _edits.Add(new(null, "/stat", _ => { }) { Pause = () => Task.Delay(latency, _clock) });
+
+    /// <summary>Modifies the scheduler's /stats responses during a period.</summary>
+    public void Scheduler(string from, string to, Action<JsonNode> change) => Edit(from, to, null, "/stats", change);
+
+    /// <summary>Makes requests with this path prefix fail with the status code during a period.</summary>
+    public void Fail(string from, string to, string path, HttpStatusCode status, ulong? member = null) =>
+        Edit(from, to, member, path, _ => { }, status);
+
+    /// <summary>Simulates a member certificate that expires the given number of days after the incident
+    /// starts.</summary>
+    public void Certificate(string from, string to, ulong? member, double days) =>
+        Edit(from, to, member, "/stat", _ => { }, certificateExpiresAt: StartTime.AddDays(days));
+
+    /// <summary>Simulates an access service certificate that expires the given number of days after the incident
+    /// starts.</summary>
+    public void AccessCertificate(string from, string to, double days) =>
+        Edit(from, to, null, "/putat", _ => { }, certificateExpiresAt: StartTime.AddDays(days));
+
+    public void Dispose() => Cluster.Dispose();
+
+    /// <summary>Parses a time such as "2:00" (minutes and seconds) or "7:30:00" (with hours).</summary>
+    public static TimeSpan Time(string text) =>
+        text.Split(':')
+            .Aggregate(
+                TimeSpan.Zero,
+                (sum, part) =>
+                    (sum * 60)
+                    + TimeSpan.FromSeconds(double.Parse(part, System.Globalization.CultureInfo.InvariantCulture))
+            );
+
+    /// <summary>Simulates a scrape without honor_labels: the target's label wins, and the sample's label gets the
+    /// prefix "exported_".</summary>
+    private static string Renamed(string series, string label) =>
+        series
+            .Replace($"{{{label}=", $"{{exported_{label}=", StringComparison.Ordinal)
+            .Replace($",{label}=", $",exported_{label}=", StringComparison.Ordinal)
+            .Replace("{", $"{{{label}=\"fleet\",", StringComparison.Ordinal);
+
+    private void Edit(
+        string from,
+        string to,
+        ulong? member,
+        string path,
+        Action<JsonNode> change,
+        HttpStatusCode? status = null,
+        DateTimeOffset? certificateExpiresAt = null
+    )
+    {
+        var edit = new AnswerEdit(member is null ? null : $"10.0.0.{member}:9998", path, change, status)
+        {
+            CertificateExpiresAt = certificateExpiresAt,
+        };
+        At(from, () => _edits.Add(edit));
+        At(to, () => _edits.Remove(edit));
+    }
+
+    private SidecarReport? FindReport(int node) =>
+        Watchers.Find(watcher => watcher.Registry.Sidecar?.Cluster.OwnMember?.Name == $"10.0.0.{node}:9998")
+            is { } found
+            ? ExporterDocument.CreateReport(found.Registry, found.Alerting)
+            : null;
+
+    private void RunTo(TimeSpan time)
+    {
+        while (_acts.TryPeek(out var act, out var due) && due.At <= time)
+        {
+            _acts.Dequeue();
+            Advance(due.At);
+            act();
+        }
+        Advance(time);
+    }
+
+    private void Advance(TimeSpan to)
+    {
+        var by = StartTime + to - _clock.GetUtcNow();
+        if (by > TimeSpan.Zero)
+        {
+            _clock.Advance(by);
+        }
+    }
+
+    private static IEnumerable<ExporterConfig> Configs(AlertIncident incident, ExporterPlacement watching, string name)
+    {
+        var poll = TimeSpan.FromSeconds(incident.PollSeconds);
+        MemberConfig[] members =
+        [
+            .. Enumerable
+                .Range(1, incident.Members)
+                .Select(i => $"10.0.0.{i}:9998")
+                .Concat(incident.Duplicate is { } second ? [second] : [])
+                .Select(address => new MemberConfig(address, new Uri($"http://{address}"))),
+        ];
+        var defaults = new ExporterConfig { Clusters = [] };
+        // To save time, use longer intervals for unchanging data, and at least the poll interval for steps of 5 min or
+        // more.
+        TimeSpan Choose(TimeSpan interval, TimeSpan usual, bool rests) =>
+            new[] { usual, incident.StepSeconds >= 300 ? interval : usual, rests ? Resting : usual }.Max();
+        ExporterConfig Config(TimeSpan interval, bool sidecar, params MemberConfig[] members) =>
+            new()
+            {
+                PollInterval = interval,
+                TaskInterval = Choose(interval, defaults.TaskInterval, incident.SwitchesAreStatic),
+                DiskInterval = Choose(interval, defaults.DiskInterval, incident.StorageIsStatic),
+                ServiceInterval = Choose(interval, defaults.ServiceInterval, incident.StorageIsStatic),
+                SchedulerInterval = Choose(interval, defaults.SchedulerInterval, incident.StorageIsStatic),
+                ProbeInterval = Choose(interval, defaults.ProbeInterval, incident.HostsAreStatic),
+                DiskHealthInterval = incident.DisksAreStatic ? Resting : defaults.DiskHealthInterval,
+                VolumeScanInterval = incident.VolumeScan,
+                Paging = incident.Paging,
+                Clusters =
+                [
+                    new ClusterConfig
+                    {
+                        Name = name,
+                        Members = [.. members],
+                        Sidecar = sidecar,
+                        Tasks = incident.Tasks,
+                        Access =
+                        [
+                            .. Enumerable
+                                .Range(0, incident.Access ? 3 : 0)
+                                .Select(idc => new Uri($"http://10.4.{idc}.1:9500")),
+                        ],
+                        Canary = incident.Canary ? new() { Access = [new(new("http://10.4.0.1:9500"))] } : null,
+                        Labels = incident.Simulated
+                            ? ImmutableSortedDictionary<string, string>.Empty.Add("simulated", "true")
+                            : ImmutableSortedDictionary<string, string>.Empty,
+                    },
+                ],
+            };
+        return watching switch
+        {
+            ExporterPlacement.Central => [Config(poll, false, members)],
+            ExporterPlacement.Twice => [Config(poll, false, members), Config(poll * 1.4, false, members)],
+            ExporterPlacement.Sidecars => members.Select(member => Config(poll, true, member)),
+            ExporterPlacement.Both =>
+            [
+                Config(poll, false, members),
+                .. members.Select((member, i) => Config(poll, true, member with { Name = $"host-{i + 1}:9998" })),
+            ],
+            _ => throw new ArgumentOutOfRangeException(nameof(watching), watching, null),
+        };
+    }
+}

@@ -1,0 +1,270 @@
+using static ClustermgrExporter.Tests.Support.StatEdits;
+
+namespace ClustermgrExporter.Tests.Support;
+
+/// <summary>All incidents used to test the alert rules: those in incidents.txt, and a few that are defined in
+/// code.</summary>
+internal static class Incidents
+{
+    public static IReadOnlyList<AlertIncident[]> Kinds { get; } =
+    [
+        .. IncidentTable.Sections,
+        [Namesakes, QueuesGrow, OneProxyOfTwo],
+        [
+            // Every simulator scenario: one cycle if it repeats, otherwise long enough for its alerts to fire. The two
+            // election scenarios also run for many cycles, to raise TermChurn.
+            .. Scenario.All.Select(scenario =>
+                Played(scenario, "", scenario.RepeatEvery is null ? "20:00" : "3:15", RaisedBy(scenario.Name))
+            ),
+            Played(Scenario.Parse("leader-lost"), "-again-and-again", "20:00", ["TermChurn"]),
+            Played(Scenario.Parse("leadership-transfer"), "-again-and-again", "20:00", ["TermChurn"]),
+        ],
+    ];
+
+    /// <summary>The tickets that are also checked with replicas, sidecars and restarts.</summary>
+    public static string[] VariantTickets => ["ReadOnlyMember", "DiskCorrupt"];
+
+    private static string[] VariantPages => ["QuorumDown", "MemberFault"];
+
+    private static TimeSpan MaxUsualLength => TimeSpan.FromMinutes(20);
+
+    public static IReadOnlyList<AlertIncident> All { get; } = [.. Kinds.SelectMany(kind => kind)];
+
+    /// <summary>Returns the matching incident with the fewest steps, or null if none matches.</summary>
+    public static AlertIncident? FindShortest(Func<AlertIncident, bool> predicate) =>
+        All.Where(predicate).MinBy(incident => incident.Length / incident.StepSeconds);
+
+    /// <summary>The names of the incidents to test in this run.</summary>
+    public static TheoryData<string> Names => SelectNames(_ => true);
+
+    /// <summary>The incidents of every run: all that stay just below a page, and the shortest one for each page and
+    /// each ticket that those do not raise.</summary>
+    public static HashSet<string> Usual { get; } = SelectUsual();
+
+    public static TheoryData<string> SelectNames(Func<AlertIncident, bool> isMeant) => Select(isMeant, Usual);
+
+    /// <summary>Selects a sample for tests that simulate incidents again: the shortest one for some pages and
+    /// tickets.</summary>
+    public static TheoryData<string> SelectSample(Func<AlertIncident, bool> isMeant) =>
+        Select(
+            isMeant,
+            SelectShortest(
+                incident => isMeant(incident) && incident.Members == 3 && incident.Length <= MaxUsualLength,
+                incident =>
+                    incident.Tickets.Intersect(VariantTickets).Concat(VariantPages.Intersect(incident.Pages ?? []))
+            )
+        );
+
+    /// <summary>Selects the incidents that match the regular expression in the INCIDENT environment variable.
+    /// Without it, a sweep plays all incidents, and any other run the usual ones.</summary>
+    /// <exception cref="InvalidOperationException">INCIDENT matches no incident.</exception>
+    private static TheoryData<string> Select(Func<AlertIncident, bool> isMeant, HashSet<string> usual)
+    {
+        var asked = Environment.GetEnvironmentVariable("INCIDENT");
+        var matching = All.Where(incident => Regex.IsMatch(incident.Name, asked ?? "")).ToList();
+        return matching.Count > 0
+            ?
+            [
+                .. matching
+                    .Where(isMeant)
+                    .Where(incident => asked is not null || Sweep.IsOn || usual.Contains(incident.Name))
+                    .Select(incident => incident.Name),
+            ]
+            : throw new InvalidOperationException($"no incident matches INCIDENT={asked}");
+    }
+
+    private static HashSet<string> SelectUsual()
+    {
+        var justBelow = All.Where(IsJustBelowAPage).ToList();
+        var covered = justBelow.SelectMany(GetCompactAlerts).ToHashSet();
+        return
+        [
+            .. justBelow.Select(incident => incident.Name),
+            .. SelectShortest(
+                incident => incident.Length <= MaxUsualLength || PagesWithinAnHour(incident),
+                incident => GetCompactAlerts(incident).Except(covered)
+            ),
+        ];
+    }
+
+    /// <summary>Returns the name of the shortest incident for each alert.</summary>
+    private static HashSet<string> SelectShortest(
+        Func<AlertIncident, bool> isMeant,
+        Func<AlertIncident, IEnumerable<string>> getAlerts
+    ) =>
+        [
+            .. from incident in All.Where(isMeant)
+            from alert in getAlerts(incident)
+            group incident by alert into raising
+            select raising.MinBy(incident => (incident.Also is not null, incident.Length))!.Name,
+        ];
+
+    private static IEnumerable<string> GetCompactAlerts(AlertIncident incident) =>
+        incident.Tickets.Concat(incident.Raises.Where(IsCompactAlert)).Concat(incident.Pages ?? []);
+
+    private static bool IsJustBelowAPage(AlertIncident incident) => incident.JustBelow is { } alert && IsPage(alert);
+
+    private static bool IsCompactAlert(string alert) => Matrix.Compact.All.Any(rule => rule.ShortName == alert);
+
+    /// <summary>DiskBroken does not count: most long incidents about tickets begin with a broken disk.</summary>
+    private static bool PagesWithinAnHour(AlertIncident incident) =>
+        incident.Length <= TimeSpan.FromHours(1) && incident.Raises.Except(["DiskBroken"]).Any(IsPage);
+
+    private static bool IsPage(string alert) =>
+        AlertFiles
+            .Alerts.Single(rule => rule.Text("alert") == AlertTimeline.Prefix + alert)
+            .Map("labels")
+            .Text("severity") == "page";
+
+    /// <summary>Two clusters with the same member and peer names but different faults. A rule that omits the cluster
+    /// label would confuse them.</summary>
+    private static AlertIncident Namesakes =>
+        new(
+            "peers-are-ill-in-every-way",
+            "16:00",
+            ["PeerNotReplicating", "LearnerStuck", "PeerSnapshot", "MemberDown"],
+            run =>
+            {
+                IncidentSteps.Play(run, Added("learner", 5, 6, 8, 9) + Added("voter", 7));
+                IncidentSteps.Play(run, "2:00-16:00 fail /stat 500 of 4; 2:00-16:00 fail /stat 500 of 9");
+                SetPeerState(run, 2, "StateReplicate", lag: 1500, active: false); // inactive: lag is not reported
+                SetPeerState(run, 3, "StateProbe", lag: 1500); // probed, so its lag is not reported either
+                SetPeerState(run, 4, "StateReplicate", lag: 1500); // down, which MemberDown reports
+                SetPeerState(run, 5, "StateReplicate", lag: 1100); // a slow learner
+                SetPeerState(run, 6, "StateProbe", lag: 0); // a learner that has not responded yet
+                SetPeerState(run, 7, "StateProbe", lag: 0); // a probed voter
+                SetPeerState(run, 8, "StateSnapshot", lag: 1500); // a learner that receives a snapshot
+                SetPeerState(run, 9, "StateProbe", lag: 0); // a learner that is down
+            }
+        )
+        {
+            Members = 9,
+            Shape = options => AlertIncident.Quick(options) with { Members = 4 },
+            JustBelow = "PeerLagging",
+            Also = new(
+                "the-same-peers-are-ill-in-other-ways",
+                "16:00",
+                [],
+                run =>
+                {
+                    IncidentSteps.Play(run, Added("learner", 7, 8, 9));
+                    SetPeerState(run, 6, "StateSnapshot", lag: 0);
+                    SetPeerState(run, 7, "StateReplicate", lag: 900);
+                }
+            )
+            {
+                Members = 9,
+                Shape = options => AlertIncident.Quick(options) with { Members = 6 },
+            },
+        };
+
+    /// <summary>Every 20 minutes one disk starts dropping and another breaks, and each takes hours to
+    /// migrate.</summary>
+    private static AlertIncident QueuesGrow =>
+        new(
+            "the-queues-of-repairs-and-drops-grow",
+            "5:00:00",
+            ["RepairQueueGrows", "DiskBroken", "AnotherDiskBroken"],
+            run =>
+            {
+                foreach (var i in Enumerable.Range(0, 9))
+                {
+                    IncidentSteps.Play(
+                        run,
+                        $"{(20 * i) + 2}:00 disk {i + 1} dropping; {(20 * i) + 2}:00 disk {i + 37} broken"
+                    );
+                }
+            }
+        )
+        {
+            Shape = options =>
+                AlertIncident.Quick(options) with
+                {
+                    BlobnodesPerIdc = 12,
+                    SchedulersRun = true,
+                    Timings = options.Timings with { RepairJob = TimeSpan.FromMinutes(40) },
+                },
+            StepSeconds = 120,
+            PollSeconds = 60,
+        };
+
+    /// <summary>One of an IDC's two proxies is down, so clients use the other proxy.</summary>
+    private static AlertIncident OneProxyOfTwo =>
+        new("one-proxy-of-two-is-dead", "15:00", ["ServiceOffline"], _ => { })
+        {
+            Cause = "service_down",
+            JustBelow = "ProxiesDown",
+            Shape = options =>
+                AlertIncident.Quick(options) with
+                {
+                    Services =
+                    [
+                        new("PROXY", "http://10.3.0.1:9600", "z0"),
+                        new("PROXY", "http://10.3.0.2:9600", "z0", false),
+                    ],
+                },
+        };
+
+    public static AlertIncident Named(string name) => All.Single(incident => incident.Name == name);
+
+    private static string Added(string kind, params int[] members) =>
+        string.Concat(members.Select(id => $"0:20 {kind} {id}; 0:20 start {id}; "));
+
+    private static void SetPeerState(IncidentRun run, ulong peer, string state, ulong lag, bool active = true) =>
+        run.Stat(
+            "2:00",
+            "16:00",
+            null,
+            stat =>
+                Peer(
+                    stat,
+                    peer,
+                    row =>
+                    {
+                        row["state"] = state;
+                        row["active"] = active;
+                        row["match"] = (ulong)Raft(stat)["commit"]! - lag;
+                    }
+                )
+        );
+
+    private static AlertIncident Played(Scenario scenario, string often, string lasts, string[] raises) =>
+        new($"scenario-{scenario.Name}{often}", lasts, raises, run => scenario.Play(run.Cluster))
+        {
+            Shape = options => scenario.Configure(options with { FirstLeader = null }),
+            PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // one-time faults last for minutes
+            Cause = $"{scenario.Name}{often}" switch
+            {
+                "leader-lost" => "election",
+                "quorum-lost" => "quorum_lost",
+                "host-lost" => "hosts_down",
+                _ => "",
+            },
+
+            VolumeScan = scenario.Name == "volume-at-risk" ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
+        };
+
+    /// <summary>Returns the alerts that a scenario raises. Faults that end within an alert's "for" duration raise
+    /// none.</summary>
+    private static string[] RaisedBy(string scenario) =>
+        scenario switch
+        {
+            "quorum-lost" => ["QuorumLost"],
+            "leader-hung" or "follower-hung" => ["MemberHangs"],
+            "disk-broken" or "disk-failing" or "repair-progress" or "repair-stalled" => ["DiskBroken"],
+            "disk-hung" => ["DiskHung"],
+            "disk-slow" => ["DiskSlow"],
+            "disk-corrupt" => ["DiskCorrupt"],
+            "repair-off" => ["DiskBroken", "RepairOffWithBrokenDisks"],
+            "disk-expired" => ["BlobnodeDown", "NoSpareHost"],
+            "member-isolated" => ["ClientsCannotWrite", "MemberIsolated"],
+            "idc-lost" => ["ClientsCannotWrite", "NoAllocatableVolumes"],
+            "host-lost" => ["BlobnodeDown", "ClientsCannotWrite", "NoAllocatableVolumes", "NoSpareHost"],
+            "space-running-out" => ["ClientsCannotWrite"],
+            "switch-ineffective" => ["TaskSwitchIneffective"],
+            "proxies-lost" => ["ProxiesDown", "ServiceOffline"],
+            "service-offline" => ["ProxiesDown", "SchedulerLeaderDown", "ServiceOffline"],
+            "volume-at-risk" => ["DiskBroken", "BrokenInTwoIdcs", "VolumeAtRisk", "VolumeOneLossLeft"],
+            _ => [],
+        };
+}

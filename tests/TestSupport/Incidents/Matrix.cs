@@ -1,0 +1,131 @@
+using System.Collections.Concurrent;
+
+namespace ClustermgrExporter.Tests.Support;
+
+/// <summary>Simulates each incident once and caches the results. In a sweep, the classic rules also see a healthy
+/// cluster ten times as large, which must raise no alerts and must not affect those of the incident.</summary>
+internal static class Matrix
+{
+    public const string Other = "other";
+
+    private static readonly ConcurrentDictionary<string, Lazy<InputSeries>> Inputs = new();
+    private static readonly ConcurrentDictionary<string, Lazy<InputSeries>> HealthyInputs = new();
+    private static readonly ConcurrentDictionary<string, Lazy<AlertTimeline>> Timelines = new();
+    private static readonly ConcurrentDictionary<string, ApiAnswers> Answers = new();
+
+    /// <summary>The shipped rules, parsed for the exporter's own evaluator. PromtoolTests compares that evaluator with
+    /// Prometheus.</summary>
+    public static AlertRules Rules { get; } =
+        AlertRules.Parse(
+            File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), AlertFiles.Rules)),
+            AlertFiles.Rules
+        );
+
+    public static AlertRules Compact { get; } =
+        AlertRules.Parse(AlertFiles.Text("alerts/clustermgr-compact.rules.yaml"), "compact");
+
+    public static ImmutableSortedSet<string> TicketNames { get; } =
+    [
+        .. from rule in BuiltInRules.SelectClusterRules(Rules).All
+        where rule.IsAlert && rule.Traits.IsDeliveredAsTicket(Rules.GetSeverity(rule.Severity))
+        select rule.ShortName,
+    ];
+
+    public static AlertTimeline CompactTimeline(AlertIncident incident) =>
+        Timelines.GetOrAdd($"{incident.Name}-compact", _ => new(() => Alone(incident).Evaluate(Compact))).Value;
+
+    /// <summary>Returns the scraped series of the incident together with those of the healthy cluster.</summary>
+    public static InputSeries Input(AlertIncident incident) =>
+        NeedsNeighbor(incident) ? Alone(incident).Beside(Well(incident)) : Alone(incident);
+
+    /// <summary>Returns the scraped series of the incident, without the healthy cluster.</summary>
+    public static InputSeries Alone(AlertIncident incident) =>
+        Inputs
+            .GetOrAdd(
+                incident.Name,
+                _ =>
+                    new(() =>
+                    {
+                        var series = IncidentRun.Play(
+                            incident with
+                            {
+                                DecidesTickets = true,
+                            },
+                            incident.Watching,
+                            whenWorse: registry => Answers[incident.Name] = ApiAnswers.Take(registry)
+                        );
+                        return incident.Also is { } also ? series.Beside(PlaySecond(also)) : series;
+                    })
+            )
+            .Value;
+
+    /// <summary>Returns the series of other exporters than the incident's own.</summary>
+    public static InputSeries Alone(AlertIncident incident, ExporterPlacement watching) =>
+        Inputs
+            .GetOrAdd(
+                $"{incident.Name} {watching}",
+                _ => new(() => IncidentRun.Play(incident.WithVariantTickets(), watching))
+            )
+            .Value;
+
+    /// <summary>Returns the API responses from the moment when the most conditions were active.</summary>
+    public static ApiAnswers Api(AlertIncident incident)
+    {
+        Alone(incident);
+        return Answers[incident.Name];
+    }
+
+    public static AlertTimeline Timeline(AlertIncident incident) =>
+        Timelines.GetOrAdd(incident.Name, _ => new(() => Input(incident).Evaluate(Rules))).Value;
+
+    /// <summary>Returns the series of a healthy cluster with the incident's poll and scrape intervals, and at least its
+    /// length.</summary>
+    public static InputSeries Well(AlertIncident like)
+    {
+        var longest =
+            like.LabelsClash is not null || !Sweep.IsOn
+                ? like
+                : Incidents
+                    .All.Where(other => (other.StepSeconds, other.PollSeconds) == (like.StepSeconds, like.PollSeconds))
+                    .Where(other => other.LabelsClash is null)
+                    .MaxBy(other => other.Length)!;
+        return HealthyInputs.GetOrAdd(longest.Name, _ => new(() => PlayHealthy(longest))).Value;
+    }
+
+    /// <summary>Alerts about scraping depend on whether another cluster is scraped.</summary>
+    private static bool NeedsNeighbor(AlertIncident incident) =>
+        Sweep.IsOn
+        || !Incidents.Usual.Contains(incident.Name)
+        || Alone(incident).BeginsWithoutCluster
+        || incident.Raises.Any(alert => AlertTraits.Of(alert).NeedsPrometheus);
+
+    private static InputSeries PlaySecond(AlertIncident second) =>
+        IncidentRun
+            .Play(second, second.Watching, "second")
+            .Renamed(series => second.IsNamesake ? series.Replace("cluster=\"second\"", "cluster=\"prod\"") : series);
+
+    private static InputSeries PlayHealthy(AlertIncident like) =>
+        IncidentRun.Play(
+            new AlertIncident("well", like.Lasts, [], _ => { })
+            {
+                StepSeconds = like.StepSeconds,
+                PollSeconds = like.PollSeconds,
+                LabelsClash = like.LabelsClash,
+                SwitchesAreStatic = true,
+                StorageIsStatic = true,
+                HostsAreStatic = true,
+                DisksAreStatic = true,
+            },
+            ExporterPlacement.Central,
+            Other,
+            options =>
+                options with
+                {
+                    BlobnodesPerIdc = 25,
+                    DisksPerBlobnode = 6,
+                    Seed = 9,
+                    // Refresh rarely: this cluster's statistics never change, and counting 450 disks is slow.
+                    RefreshInterval = TimeSpan.FromHours(1),
+                }
+        );
+}
