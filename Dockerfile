@@ -1,4 +1,4 @@
-# tests/release.sh also runs every RUN line of this file, unchanged. Both images are pinned: the SDK to the version with
+# tests/run-all.sh release also runs every RUN line of this file, unchanged. Both images are pinned: the SDK to the version with
 # which the tests last ran, and the runtime to the matching version (dotnet --list-runtimes). Update them together. For
 # arm64, build on x64 with linux-arm64 and the tools that deploy/build.sh lists.
 FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:10.0.401 AS build

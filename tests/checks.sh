@@ -178,6 +178,20 @@ build_native() {
     "${short_lived[@]}" dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter -v quiet
 }
 
+# Builds the newest release that is recorded in Released, and names it in RELEASED, unless that names programs already.
+build_last_release() {
+  local commit
+  [ -z "${RELEASED:-}" ] || return 0
+  commit=$(git log -1 --diff-filter=A --format=%H -- 'tests/Exporter.Tests/Released/*/flags.txt')
+  if [ -z "$commit" ] || [ "$(git rev-parse --is-shallow-repository)" = true ]; then
+    echo "the last release is not in this clone; fetch it: git fetch --unshallow"
+    return 77
+  fi
+  mkdir "$logs/released" && git archive "$commit" | tar -x -C "$logs/released" &&
+    "${short_lived[@]}" dotnet build "$logs/released/src/Exporter" -c Release -p:RunAnalyzers=false -v quiet -o "$logs/released/program" &&
+    export RELEASED=$logs/released/program/clustermgr-exporter
+}
+
 # Checks the line breaks of C# with csharpier, and the length of comments, which csharpier ignores. The build enforces
 # names, braces and modifiers (.editorconfig, EnforceCodeStyleInBuild).
 check_format() {
@@ -198,12 +212,21 @@ run_tests() {
     "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net10.0/$project.dll" -noColor -preEnumerateTheories -result-xml "$logs/$project.xml" "$@"
 }
 
-# Runs Exporter.Tests with runtime settings for a run of several minutes. By default, .NET delays optimization while tests
+#   run_short_tests PROJECT
+run_short_tests() { DOTNET_TieredPGO=0 run_tests "$@"; } # profiling would take more CPU than it saves
+
+# Runs a project with runtime settings for a run of several minutes. By default, .NET delays optimization while tests
 # keep calling new code (about a minute), and collects garbage on one processor while the others wait.
 run_long_tests() {
   DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 \
     DOTNET_gcServer=1 DOTNET_gcConcurrent=0 DOTNET_GCDynamicAdaptationMode=0 \
-    run_tests Exporter.Tests -maxThreads 1.5x "$@" # more threads than processors, because some tests wait
+    run_tests "$@" -maxThreads 1.5x # more threads than processors, because some tests wait
+}
+
+start_sweeps() {
+  start Clustermgr.Tests calculate run_tests Clustermgr.Tests
+  start Exporter.Tests calculate run_long_tests Exporter.Tests
+  start Exporter.Scenarios calculate run_long_tests Exporter.Scenarios
 }
 
 # Prints each failed test of a log with the first lines of its message. xunit prints "NAME [FAIL]", then indented details.
@@ -211,8 +234,13 @@ failed_tests() {
   awk '/\[(FAIL|ERROR)\]$/ { shown = 12 } /^[^ ]/ { shown = 0 } shown > 0 { print substr($0, 1, 1000); shown-- }' "$1" | head -n 150
 }
 
-# Waits for the tests of a project, shows their output, and counts them.
+# Waits for the tests of each project, shows their output, and counts them.
 count_tests() {
+  local project
+  for project; do count_project "$project"; done
+}
+
+count_project() {
   local project=$1 ended=0 counts total errors broken left idle
   say "tests of $project"
   await "$project" || ended=$?

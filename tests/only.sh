@@ -1,25 +1,21 @@
 #!/usr/bin/env bash
 # Runs only these test classes, whichever project they are in.
 #   tests/only.sh ChangeLogTests HelpTests
-#   tests/only.sh --golden             all that compare with a golden file: writes the files, and lists what changed
+#   TIER=sweeps tests/only.sh CrashLoopTests    plays all cases instead of a sample
 # INCIDENT=disk-breaks with MatrixTests plays only the incidents that match, MUTATE=NoLeader with MutationTests puts faults
 # into that rule alone.
 set -uo pipefail
 cd "$(dirname "$0")/.."
 . tests/checks.sh
 
-if [ "${1:-}" = --golden ]; then
-  export UPDATE_GOLDEN=1 SWEEP=1
-  mapfile -t names < <(grep -rlE '(GoldenFile|TimelineFile|MistakeTable)\.' tests --include='*Tests.cs' | xargs -n 1 basename -s .cs)
-  set -- "${names[@]}"
-elif [ $# -eq 0 ]; then
+if [ $# -eq 0 ]; then
   echo "which classes? tests/only.sh ChangeLogTests" >&2
   exit 2
 fi
 
 files=()
 for name; do
-  mapfile -t found < <(git ls-files --cached --others --exclude-standard "tests/*/$name.cs" "tests/*/*/$name.cs" "tests/*/*/*/$name.cs")
+  mapfile -t found < <(git ls-files --cached --others --exclude-standard "tests/*/$name.cs")
   if [ ${#found[@]} -eq 0 ]; then
     echo "there is no test class $name" >&2
     exit 2
@@ -35,5 +31,4 @@ for project in $(printf '%s\n' "${files[@]}" | cut -d/ -f2 | sort -u); do
   start "$project" run_tests "$project" "${filters[@]}"
   count_tests "$project"
 done
-[ -z "${UPDATE_GOLDEN:-}" ] || git --no-pager diff --stat
 finish

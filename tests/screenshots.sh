@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Recreates docs/pictures: the status page of the demo after a quarter of an hour, in which its stories
 # repeat every three minutes, and 45 s more, so that the last one is under way. Needs the tools that
-# tests/release.sh installs, the preferred font of the page, and a Chinese one: fonts-inter and fonts-wqy-microhei on Debian.
+# the release tier installs, the preferred font of the page, and a Chinese one: fonts-inter and fonts-wqy-microhei on Debian.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -7,7 +7,7 @@ public sealed class AlertMergeTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     /// <summary>All times are whole hours away from now, so a slow machine changes no result.</summary>
-    [Fact, Trait("Run", "always")]
+    [Fact, Trait(Tier.Name, Tier.Ci)]
     public async Task TheFakeAlertmanagerKeepsTheSameAlertsWithTheSameTimes()
     {
         ExternalTool.Require(AlertmanagerProcess.Program);

@@ -101,7 +101,7 @@ public sealed class DescriptorTests
         Assert.SkipUnless(
             ProgramUnderTest.IsNative,
             "only the native program is measured: the runtime of the other one uses 150 descriptors itself; run "
-                + "tests/release.sh"
+                + "tests/run-all.sh release"
         );
 
     private static async Task<Socket> OpenAsync(Uri metrics, string sent)

@@ -5,6 +5,7 @@ using WireMock.Server;
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Breaks links of a real chain. Independent links are broken together, which saves starts.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class DoctorTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

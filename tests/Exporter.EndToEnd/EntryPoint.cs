@@ -3,5 +3,5 @@ namespace ClustermgrExporter.EndToEnd;
 internal static class EntryPoint
 {
     public static Task<int> Main(string[] args) =>
-        TestMain.RunAsync(args, ["--filter-trait", "Run=always"], SelfRegisteredExtensions.AddSelfRegisteredExtensions);
+        TestMain.RunAsync(args, Tier.SelectEndToEnd(), SelfRegisteredExtensions.AddSelfRegisteredExtensions);
 }

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Checks that a lost quorum pages through Prometheus, with shortened delays in rules and routes.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class EssentialPagingTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -30,6 +31,7 @@ public sealed class EssentialPagingTests
 
 /// <summary>Checks that a lost quorum pages without Prometheus. This is a separate class so that it runs in parallel
 /// with EssentialPagingTests.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class EssentialDirectPagingTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -1,12 +1,12 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Smoke tests of the features that every user relies on. tests/run-all.sh runs only the end-to-end tests with
-/// the trait Run=always; tests/release.sh also runs the others.</summary>
+/// <summary>Smoke tests of the features that every user relies on.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class EssentialTests(Chromium chromium)
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Fact, Trait("Run", "always")]
+    [Fact, Trait(Tier.Name, Tier.Ci)]
     public async Task ExporterServesMetricsReloadsOnSighupAndExitsOnSigterm()
     {
         using var folder = new TempFolder();

@@ -5,6 +5,7 @@ using WireMock.Server;
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>What test-page says about a page that a real Alertmanager has received.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class LastHopTests
 {
     private const string Shifts =
@@ -13,7 +14,7 @@ public sealed class LastHopTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Theory, Trait("Run", "always")]
+    [Theory, Trait(Tier.Name, Tier.Ci)]
     [InlineData(Shifts, 0, "ok +notification +after .* sent by webhook; the route to broken is muted")]
     [InlineData("receiver: broken", 1, "FAILED +notification .* attempts? failed")]
     public Task TheCountersOfARealAlertmanagerShowSuccessAndFailure(string route, int exit, string line) =>

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.EndToEnd;
 /// <summary>Simulates a night on call: incidents run in parallel, each on its own cluster, with the shipped rules,
 /// routes and delays, and a monitoring component is restarted during each. Three setups monitor every cluster: a
 /// central exporter, sidecars with Prometheus, and sidecars without Prometheus.</summary>
-[Trait("Run", "night")]
+[Trait(Tier.Name, Tier.Night)]
 public sealed class NightTests
 {
     private const string Cluster = "prod";

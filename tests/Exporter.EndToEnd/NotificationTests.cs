@@ -6,7 +6,7 @@ namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Checks the messages that a real Alertmanager sends to the example receivers with the shipped
 /// template.</summary>
-[Trait("Run", "always")]
+[Trait(Tier.Name, Tier.Ci)]
 public sealed class NotificationTests
 {
     /// <summary>For each receiver: its host, the JSON fields that contain text, and the size limit of the last field in

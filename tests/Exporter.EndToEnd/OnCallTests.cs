@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>What the person on call reads, from a running program.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class OnCallTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Runs the README's lines in a shell. Only addresses, Prometheus' directory and its reload are
 /// replaced.</summary>
-[Trait("Run", "always")]
+[Trait(Tier.Name, Tier.Ci)]
 public sealed class QuickStartTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Runs two exporters as shards of the same configuration file.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class ShardTests
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;

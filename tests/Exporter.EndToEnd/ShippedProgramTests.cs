@@ -80,6 +80,6 @@ public sealed class ShippedProgramTests
     internal static void NeedNative() =>
         Assert.SkipUnless(
             ProgramUnderTest.IsNative,
-            "no published program is as new as the build; tests/release.sh publishes it, and then requires it"
+            "no published program is as new as the build; tests/run-all.sh release publishes it, and then requires it"
         );
 }

@@ -33,7 +33,7 @@ public sealed class StatusPageAccessTests(
         var axe = Path.Combine(ProgramUnderTest.Repository, "tests/web/node_modules/axe-core/axe.min.js");
         Assert.SkipUnless(
             File.Exists(axe),
-            "axe-core is missing; npm ci in tests/web installs it, or run tests/release.sh"
+            "axe-core is missing; npm ci in tests/web installs it, or run tests/run-all.sh release"
         );
         await using var opened = await OpenAsync(path, new() { ReducedMotion = ReducedMotion.Reduce });
         await opened.Page.EvaluateAsync(await File.ReadAllTextAsync(axe, Ct));

@@ -8,7 +8,7 @@ public sealed class StatusTests
 
     /// <summary>Nagios treats exit codes 1 and 2 as WARNING and CRITICAL, so a usage error must exit with 3
     /// (UNKNOWN).</summary>
-    [Theory, Trait("Run", "always")]
+    [Theory, Trait(Tier.Name, Tier.Ci)]
     [InlineData("--clustr=x")]
     [InlineData("--cluster=")]
     [InlineData("--config.file=/none")]

@@ -98,7 +98,7 @@ public sealed class TestPagePermissionTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("--log.level=info", 1, HttpStatusCode.Forbidden, Traits = ["Run", "always"])]
+    [InlineData("--log.level=info", 1, HttpStatusCode.Forbidden, Traits = [Tier.Name, Tier.Ci])]
     [InlineData("--storage.path=", 0, HttpStatusCode.Forbidden)]
     [InlineData("--web.enable-lifecycle", 0, HttpStatusCode.NoContent)]
     public async Task OnlyWhoMayReloadRaisesATestPage(string flag, int exit, HttpStatusCode visitor)

@@ -2,6 +2,7 @@ namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Sites that an earlier init has set up follow the manual and the runbooks. Only paths and addresses are
 /// replaced.</summary>
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class UpgradeTests
 {
     private static readonly string[] Versions = ["1.5.0", "1.6.0", "1.7.0"];

@@ -3,9 +3,5 @@ namespace ClustermgrExporter.Scenarios;
 internal static class EntryPoint
 {
     public static Task<int> Main(string[] args) =>
-        TestMain.RunAsync(
-            args,
-            ["--filter-not-trait", "Run=release"],
-            SelfRegisteredExtensions.AddSelfRegisteredExtensions
-        );
+        TestMain.RunAsync(args, Tier.SelectInProcess(), SelfRegisteredExtensions.AddSelfRegisteredExtensions);
 }

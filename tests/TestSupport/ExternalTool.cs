@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Runs external programs such as promtool and amtool, which tests/release.sh installs.</summary>
+/// <summary>Runs external programs such as promtool and amtool, which tests/run-all.sh installs.</summary>
 public static class ExternalTool
 {
     /// <summary>Far longer than any tool needs, even at low priority on a busy machine.</summary>

@@ -2,8 +2,8 @@ using Xunit;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Compares output with a file in the repository. With UPDATE_GOLDEN=1, tests rewrite the file instead, so
-/// that the diff can be reviewed.</summary>
+/// <summary>Compares output with a file in the repository. tests/regenerate.sh rewrites the files instead, so that
+/// their diffs can be reviewed.</summary>
 public static class GoldenFile
 {
     public static bool IsUpdated => Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1";
@@ -18,7 +18,7 @@ public static class GoldenFile
         {
             File.WriteAllText(file, actual);
         }
-        Assert.True(File.Exists(file), $"{path} is missing: run this test with UPDATE_GOLDEN=1 and read what it wrote");
+        Assert.True(File.Exists(file), $"{path} is missing: run tests/regenerate.sh, and read what it wrote");
         Assert.Equal(normalize(File.ReadAllText(file)), normalize(actual));
     }
 

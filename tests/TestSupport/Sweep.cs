@@ -1,9 +1,9 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Tests with many similar cases play a sample of them, unless SWEEP=1 asks for all.</summary>
+/// <summary>Tests with many similar cases play a sample of them, except in the sweeps and for a release.</summary>
 public static class Sweep
 {
-    public static bool IsOn => Environment.GetEnvironmentVariable("SWEEP") == "1";
+    public static bool IsOn => Tier.Current is Tier.Sweeps or Tier.Release;
 
     public static T Choose<T>(T usual, T all) => IsOn ? all : usual;
 

@@ -1,12 +1,8 @@
-#!/usr/bin/env bash
 # Simulates a night on call: eight parallel incidents on simulated clusters, with the shipped rules and delays. The
 # exporter, Prometheus or Alertmanager is restarted during each incident. Fails if a page is missing, late or false, or
-# resolves too early or never. Takes about 20 minutes; Stryker runs mutation tests of the library in the meantime.
-#   tests/night.sh [WORD]    with WORD, such as disk, runs only the incidents whose name contains it
-# The last line is "N passed, N failed, N skipped".
-set -uo pipefail
-cd "$(dirname "$0")/.."
-. tests/checks.sh
+# resolves too early or never. Stryker runs mutation tests of the library in the meantime.
+#   tests/run-all.sh night disk    runs only the incidents whose name contains "disk"
+# shellcheck shell=bash
 
 # Runs Stryker on the library, and prints the share of mutants that the tests detected in each file.
 mutation_tests() {
@@ -22,6 +18,5 @@ check "programs that the tests use" install_programs prometheus=prometheus prome
 check "native program" build_native || finish
 export CLUSTERMGR_TEST_NIGHT=${1:-}
 [ $# -gt 0 ] || start Stryker calculate mutation_tests
-check "incidents" run_tests Exporter.EndToEnd -trait Run=night -diagnostics
+check "incidents" run_tests Exporter.EndToEnd -diagnostics
 [ $# -gt 0 ] || check "mutation of the decisions about members, hosts, disks, writes and pages, with Stryker" await Stryker
-finish

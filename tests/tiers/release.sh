@@ -1,11 +1,6 @@
-#!/usr/bin/env bash
-# Runs the checks that tests/run-all.sh leaves out: packages, the Helm chart, all end-to-end tests with the native program,
-# dashboards, faulty rules, promtool on incidents of every alert, and benchmarks. Allow 2.5 hours on two cores.
-# Run it before a release, and when a change touches packaging, dashboards, rules or performance.
-# The last line is "N passed, N failed, N skipped"; the exit code is 0 only if nothing failed and something ran.
-set -uo pipefail
-cd "$(dirname "$0")/.."
-. tests/checks.sh
+# Runs all that CI leaves out, except the night: packages, the Helm chart, all end-to-end tests with the native program,
+# the sweeps, dashboards, faulty rules, promtool on incidents of every alert, and benchmarks.
+# shellcheck shell=bash
 
 pages=$logs/pages
 mkdir "$pages"
@@ -62,17 +57,15 @@ check "Debian package: installed, started, upgraded, purged" tests/packaging/deb
 check "Debian package: the same on Debian 11" tests/packaging/deb.sh bullseye
 check "the program with glibc 2.17" tests/packaging/old-glibc.sh
 check "release: archives, packages, tool, list of parts, made twice" "${short_lived[@]}" tests/packaging/release.sh
-SWEEP=1 start Clustermgr.Tests run_tests Clustermgr.Tests
-count_tests Clustermgr.Tests
-# The end-to-end and dashboard tests mostly wait, but have deadlines. So only one CPU-bound job runs beside them, at the
+check "the last release" build_last_release
+# The end-to-end and dashboard tests mostly wait, but have deadlines. So the sweeps run beside them at the
 # lowest priority. CLUSTERMGR_TEST_SHIPPED makes the end-to-end tests fail unless they run the native program.
-CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd -trait- Run=night
+CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd
 start dashboards node tests/dashboards-drawn/draw.mjs
-CLUSTERMGR_TEST_PAGES=$pages SWEEP=1 start Exporter.Tests calculate run_long_tests
-count_tests Exporter.Tests
+CLUSTERMGR_TEST_PAGES=$pages start_sweeps
+count_tests Clustermgr.Tests Exporter.Tests Exporter.Scenarios
 check "dashboards, drawn by Grafana's components" await dashboards
 check "promtool accepts the pages that tests made" promtool_accepts_every_page
 count_tests Exporter.EndToEnd
 check "performance, beside what was recorded" performance_gate
 slowest_classes
-finish

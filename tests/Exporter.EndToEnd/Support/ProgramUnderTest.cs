@@ -96,7 +96,7 @@ internal static class ProgramUnderTest
         if (MustBeShipped && why is not null)
         {
             throw new InvalidOperationException(
-                $"{Shipped} is set, and {Published} {why}; publish it as the Dockerfile does, or run tests/release.sh"
+                $"{Shipped} is set, and {Published} {why}; publish it as the Dockerfile does, or run tests/run-all.sh release"
             );
         }
         TestContext.Current.SendDiagnosticMessage(

@@ -66,7 +66,7 @@ public sealed class AdviceTests
         );
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AnUnreachableMemberExplainsExpiredHostsOnlyWhileItBlocksHeartbeats()
     {
         var analysis = Play("30:00", "0:30 vanish 3; 25:00 host 1 off", "hosts=12 refresh=300");
@@ -82,7 +82,7 @@ public sealed class AdviceTests
             GetSteps(Play("4:00", "0:30 remove 3; 1:00 host 1 off"), "hosts_down")[0]
         );
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData("20:00", "repair_stalled")]
     [InlineData("6:00", "disks_broken")]
     public void DataAtRiskRemainsTheWorstIncidentWhenAMemberIsUnreachable(string at, string cause)
@@ -117,8 +117,8 @@ public sealed class AdviceTests
 
     [Theory]
     [InlineData("repaired")]
-    [InlineData("dropped", Traits = ["Run", "release"])]
-    [InlineData("broken", Traits = ["Run", "release"])]
+    [InlineData("dropped", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("broken", Traits = [Tier.Name, Tier.Sweeps])]
     public void RemediationDoesNotStartAHostWithoutDisksInUse(string state)
     {
         var analysis = Play(
@@ -212,17 +212,22 @@ public sealed class AdviceTests
 
     [Theory]
     [InlineData("process 1 hung", "hosts_down", "RestartBlobnode 10.1.0.1:8889")]
-    [InlineData("process PROXY hung z1", "proxies_down", "RestartProxy 10.3.1.1:9600", Traits = ["Run", "release"])]
+    [InlineData(
+        "process PROXY hung z1",
+        "proxies_down",
+        "RestartProxy 10.3.1.1:9600",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     [InlineData(
         "process SCHEDULER hung z1",
         "service_down",
         "RestartScheduler 10.2.1.1:9800",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     public void RemediationRestartsAnExpiredProcessWhenProbesAreBlocked(string fault, string cause, string step) =>
         Assert.Contains(step, GetSteps(Play("9:00", $"0:00 firewall reject; 3:00 {fault}", "jobs=2"), cause));
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData("off", "0:30 kill 2 3; 4:00 start 2 3")]
     [InlineData("off", "0:30 hang 1; 4:00 kill 1")]
     [InlineData("drop", "0:30 kill 2 3; 4:00 start 2 3")]

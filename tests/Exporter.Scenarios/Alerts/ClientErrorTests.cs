@@ -11,18 +11,18 @@ public sealed class ClientErrorTests
         "access shared on; 2:00 process ACCESS stranded z1",
         "SomeClientsFail",
         "access service 10.4.1.1:9500",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData("service ACCESS off z1", "SomeClientsFail", "10.4.1.1:9500", Traits = ["Run", "release"])]
+    [InlineData("service ACCESS off z1", "SomeClientsFail", "10.4.1.1:9500", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("process ACCESS hung z1", "SomeClientsFail", "10.4.1.1:9500")]
-    [InlineData("service PROXY off z1", "SomeClientsFail", "proxies in z1", Traits = ["Run", "release"])]
-    [InlineData("access erratic on", "SomeClientsFail", "% of writes fail", Traits = ["Run", "release"])]
+    [InlineData("service PROXY off z1", "SomeClientsFail", "proxies in z1", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("access erratic on", "SomeClientsFail", "% of writes fail", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("process ACCESS stranded", "AllClientsFail", "No client can write or read")]
     [InlineData(
         "io 1 damaged; 2:00 io 2 damaged; 2:00 io 16 damaged; 2:00 io 17 stuck",
         "HostsDown",
         "fails shard requests",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     public void SustainedFailuresPageUnderOneNameUntilTheyEnd(string fault, string page, string title)
     {

@@ -62,10 +62,10 @@ public sealed class CompactRulesTests
     /// <param name="until">The minute by which the page must have resolved.</param>
     [Theory]
     [InlineData("", "", 8)]
-    [InlineData("", "twice", 8, Traits = ["Run", "release"])]
-    [InlineData("", "beside", 8, Traits = ["Run", "release"])]
-    [InlineData("1:00 kill all", "", 8, Traits = ["Run", "release"])]
-    [InlineData("3:00 exporters restart", "", 7, Traits = ["Run", "release"])]
+    [InlineData("", "twice", 8, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("", "beside", 8, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("1:00 kill all", "", 8, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("3:00 exporters restart", "", 7, Traits = [Tier.Name, Tier.Sweeps])]
     public void ATestPageFiresOnceAndEndsByItself(string steps, string settings, int until)
     {
         var input = Play(12, $"2:00 exporter 1 test-page; {steps}", settings);
@@ -107,7 +107,7 @@ public sealed class CompactRulesTests
     }
 
     /// <summary>A sidecar without peers cannot tell a lost quorum from a partition of its member.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void ALostQuorumIsOnePageUntilASidecarRestartsWithoutStorage() =>
         Assert.Equal(
             [("QuorumDown", false, null), ("MemberFault", true, null)],
@@ -159,14 +159,14 @@ public sealed class CompactRulesTests
 
     [Theory]
     [InlineData("kill 2 3", "QuorumDown", "")]
-    [InlineData("kill 2 3", "QuorumDown", "twice", Traits = ["Run", "release"])]
-    [InlineData("hang 3", "MemberFault", "beside", Traits = ["Run", "release"])]
-    [InlineData("host z1 off", "HostsDown", "canary", Traits = ["Run", "release"])]
-    [InlineData("host z1 off", "HostsDown", "canary beside", Traits = ["Run", "release"])]
+    [InlineData("kill 2 3", "QuorumDown", "twice", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("hang 3", "MemberFault", "beside", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host z1 off", "HostsDown", "canary", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host z1 off", "HostsDown", "canary beside", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("process PROXY blocked z1", "SomeClientsFail", "")]
-    [InlineData("io 5 hung", "DiskHung", "twice", Traits = ["Run", "release"])]
-    [InlineData("io 5 failing", "DiskBroken", "step=60", Traits = ["Run", "release"])]
-    [InlineData("hang 3", "MemberFault", "step=10", Traits = ["Run", "release"])]
+    [InlineData("io 5 hung", "DiskHung", "twice", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("io 5 failing", "DiskBroken", "step=60", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("hang 3", "MemberFault", "step=10", Traits = [Tier.Name, Tier.Sweeps])]
     public void OneFaultIsOnePageThroughRestarts(string fault, string page, string settings)
     {
         var input = Play(16, $"2:00 {fault}; 6:00 exporter 1 restart; 8:00 exporters restart", settings);
@@ -250,7 +250,7 @@ public sealed class CompactRulesTests
         Assert.Equal(pages, timeline.Pages.Count(page => page.Alert == "DiskBroken"));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void ADelayOfTheClassicDiskBrokenDoesNotTurnItOff()
     {
         var rules = new AlertRules(

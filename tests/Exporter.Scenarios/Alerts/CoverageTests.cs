@@ -29,7 +29,7 @@ public sealed partial class CoverageTests
         Assert.Equal(Incidents.All.Count, Incidents.All.Select(incident => incident.Name).Distinct().Count());
     }
 
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     [Fact]
     public async Task WatchdogFiresAtEveryStepEvenWithoutExporters()
     {
@@ -66,7 +66,7 @@ public sealed partial class CoverageTests
 
     /// <summary>Without external labels, links point to an exporter, or to the repository's docs if no exporter is
     /// up.</summary>
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     [Theory]
     [InlineData("both-followers-killed", "QuorumLost", "http://prod-exporter-1:19998", "/?cluster=prod")]
     [InlineData("a-configuration-is-refused", "ConfigNotLoaded", "http://prod-exporter-1:19998", "/")]
@@ -118,7 +118,7 @@ public sealed partial class CoverageTests
         Assert.Contains("""instance="prod", job="j", url="http://host:1"}""", output, StringComparison.Ordinal);
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task AlertLinksPointToTheExporterThatMonitorsTheCluster()
     {
         var input = new InputSeries(TimeSpan.FromSeconds(15));
@@ -150,7 +150,7 @@ public sealed partial class CoverageTests
     }
 
     /// <summary>An outdated exporter pages only if no up-to-date exporter monitors the same member.</summary>
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData("a", false)]
     [InlineData("b", true)]
     public async Task OutdatedExporterPagesOnlyForMembersThatNoNewerExporterMonitors(string member, bool fires)
@@ -182,7 +182,7 @@ public sealed partial class CoverageTests
     }
 
     /// <summary>Renders each alert's annotations during an incident, and compares them with a golden file.</summary>
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     [Fact]
     public async Task EveryAlertRendersItsSummaryDescriptionAndLinks()
     {
@@ -237,7 +237,7 @@ public sealed partial class CoverageTests
         GoldenFile.AssertMatches("tests/Exporter.Scenarios/Golden/annotations.txt", rendered.ToString());
     }
 
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     [Fact]
     public async Task AnnotationIgnoresASidecarThatCouldNotReadTheSwitch()
     {
@@ -258,7 +258,7 @@ public sealed partial class CoverageTests
 
     /// <summary>The cluster name needs escaping in the exporter's output, in the rules and in their
     /// templates.</summary>
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     [Fact]
     public async Task ClusterNameWithSpecialCharactersAppearsUnchangedInAnnotations()
     {

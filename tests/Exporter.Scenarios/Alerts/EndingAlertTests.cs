@@ -8,15 +8,15 @@ public sealed class EndingAlertTests
     /// <summary>An operator who followed the outdated remediation could stop a healthy process.</summary>
     [Theory]
     [InlineData("isolate 2", "heal 2")]
-    [InlineData("hang 2", "resume 2", Traits = ["Run", "release"])]
-    [InlineData("kill 2; kill 3", "start 2; start 3", Traits = ["Run", "release"])]
-    [InlineData("host z1 off", "host z1 on", Traits = ["Run", "release"])]
-    [InlineData("readonly 1 on", "readonly 1 off", Traits = ["Run", "release"])]
-    [InlineData("service PROXY off z0", "service PROXY on z0", Traits = ["Run", "release"])]
-    [InlineData("isolate 2", "heal 2", true, Traits = ["Run", "release"])]
-    [InlineData("hang 2", "resume 2", true, Traits = ["Run", "release"])]
-    [InlineData("host z1 off", "host z1 on", true, Traits = ["Run", "release"])]
-    [InlineData("service PROXY off z0", "service PROXY on z0", true, Traits = ["Run", "release"])]
+    [InlineData("hang 2", "resume 2", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("kill 2; kill 3", "start 2; start 3", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host z1 off", "host z1 on", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("readonly 1 on", "readonly 1 off", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("service PROXY off z0", "service PROXY on z0", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("isolate 2", "heal 2", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("hang 2", "resume 2", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host z1 off", "host z1 on", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("service PROXY off z0", "service PROXY on z0", true, Traits = [Tier.Name, Tier.Sweeps])]
     public void AlertDropsItsRemediationOnceTheFaultIsFixed(string fault, string fix, bool hasCanary = false)
     {
         const int FixedAt = 600;

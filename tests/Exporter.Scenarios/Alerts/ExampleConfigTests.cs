@@ -88,7 +88,7 @@ public sealed partial class ExampleConfigTests
     public async Task AlertmanagerExampleRoutesAlertsToTheExpectedReceiver(string receiver, params string[] labels) =>
         Assert.Equal(receiver, await ReceiverAsync(labels));
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task EveryShippedAlertIsRoutedByItsSeverity()
     {
         foreach (var alert in AlertFiles.Alerts)

@@ -10,16 +10,20 @@ public sealed class FailingClientsTests
     /// <param name="expected">Each page as its name, its subject, and the minute before which it must open.</param>
     [Theory]
     [InlineData(Waves, "SomeClientsFail requests 5")]
-    [InlineData(WavesOfOneService, "SomeClientsFail requests through 10.4.1.1:9500 5", Traits = ["Run", "release"])]
+    [InlineData(
+        WavesOfOneService,
+        "SomeClientsFail requests through 10.4.1.1:9500 5",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     [InlineData(
         "2:00 process ACCESS stranded z1; 2:35+0:40*14 service ACCESS off z1; 2:37+0:40*14 service ACCESS on z1",
         "SomeClientsFail requests through 10.4.1.1:9500 4, SomeClientsFail requests 14",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 13:00 failures 60",
         "SomeClientsFail 10.4.0.1:9500 3, SomeClientsFail requests 15",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 13:00 failures 100",
@@ -28,35 +32,35 @@ public sealed class FailingClientsTests
     [InlineData(
         "1:00 service PROXY off z0; 13:00 failures 100",
         "SomeClientsFail proxies of z0 3, SomeClientsFail requests 12, AllClientsFail requests 15",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 failures 8; 13:00 failures 100",
         "SomeClientsFail requests 4, AllClientsFail requests 15",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3", Traits = ["Run", "release"])]
-    [InlineData("1:00 failures 100; 11:30 failures 0", "AllClientsFail requests 3", Traits = ["Run", "release"])]
+    [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("1:00 failures 100; 11:30 failures 0", "AllClientsFail requests 3", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("1:00 kill 2 3; 4:00 start 2 3", "QuorumDown  2")]
     [InlineData(
         "0:01 traffic 0.5; 0:01 noise 2; 1:00 kill 2 3; 6:00 start 2 3",
         "QuorumDown  2",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 service PROXY off; 4:00 service PROXY on z1",
         "AllClientsFail all proxies 3, SomeClientsFail requests 13",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 3:00 failures 100",
         "SomeClientsFail 10.4.0.1:9500 3, AllClientsFail requests 5",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 service PROXY off",
         "AllClientsFail all proxies 3, AllClientsFail requests 12",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 1:30 service ACCESS off z2; 3:00 process ACCESS stranded z1",
@@ -81,7 +85,7 @@ public sealed class FailingClientsTests
         );
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AFailingCanaryPagesWhileTheLeaderRejectsTheExporter()
     {
         var input = CompactRulesTests.Play(18, "2:00 vanish 3; 2:03 fault 1 auth", "beside canary refresh=10");
@@ -129,14 +133,14 @@ public sealed class FailingClientsTests
 
     [Theory]
     [InlineData("2:00 hang 3", "", "MemberFault")]
-    [InlineData("2:00 hang 3", "canary", "MemberFault", Traits = ["Run", "release"])]
-    [InlineData("2:00 kill 2 3", "", "QuorumDown", Traits = ["Run", "release"])]
-    [InlineData("2:00 kill 2 3", "beside", "QuorumDown", Traits = ["Run", "release"])]
+    [InlineData("2:00 hang 3", "canary", "MemberFault", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("2:00 kill 2 3", "", "QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("2:00 kill 2 3", "beside", "QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(
         "0:00 traffic 10; 2:00 io 1 hung; 2:10 failures 100",
         "access",
         "DiskHung",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     public void ACausePostponesThePageAboutClientsByTenMinutes(string steps, string settings, string cause)
     {
@@ -164,11 +168,15 @@ public sealed class FailingClientsTests
     [Theory]
     [InlineData("2:00 failures 100; 5:00 traffic 0; 5:10 failures 0", "")]
     [InlineData("2:00 failures 100; 5:00 traffic 0; 9:00 exporters restart", "")]
-    [InlineData("0:01 traffic 0.05; 1:00 failures 50; 9:00 exporter 2 restart", "twice", Traits = ["Run", "release"])]
+    [InlineData(
+        "0:01 traffic 0.05; 1:00 failures 50; 9:00 exporter 2 restart",
+        "twice",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     [InlineData(
         "0:01 traffic 0.1; 1:00 process ACCESS stranded z1; 6:00 exporter 2 restart",
         "twice",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     public void OnlyASeenSuccessResolvesThePage(string steps, string settings)
     {
@@ -202,7 +210,7 @@ public sealed class FailingClientsTests
             Play(26, "1:00+5:00*5 failures 100; 3:00+5:00*5 failures 0").GetSentPages(Matrix.Compact).Count
         );
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AHostWhoseShardsFailInWavesPagesOnce()
     {
         int[] disks = [1, 16, 31];

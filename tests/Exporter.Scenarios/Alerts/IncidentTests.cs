@@ -112,10 +112,10 @@ public sealed class IncidentTests
 
     [Theory]
     [InlineData("4:50 fault 3 forward; 5:00 isolate 3")]
-    [InlineData("4:50 fault 3 garbage; 5:00 isolate 3", Traits = ["Run", "release"])]
-    [InlineData("4:50 fault 3 auth; 4:55 exporters restart; 5:00 isolate 3", Traits = ["Run", "release"])]
+    [InlineData("4:50 fault 3 garbage; 5:00 isolate 3", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("4:50 fault 3 auth; 4:55 exporters restart; 5:00 isolate 3", Traits = [Tier.Name, Tier.Sweeps])]
     // The restart makes the other members refresh their space statistics before member 3 does.
-    [InlineData("0:10 kill 3; 1:10 start 3; 5:30 isolate 3", Traits = ["Run", "release"])]
+    [InlineData("0:10 kill 3; 1:10 start 3; 5:30 isolate 3", Traits = [Tier.Name, Tier.Sweeps])]
     public void LiveHostsAreNotBlamedWhenAMemberIsPartitioned(string steps) =>
         Assert.Equal(["member_cut_off 10.0.0.3:9998"], FindCausesInSecondHalf(steps));
 

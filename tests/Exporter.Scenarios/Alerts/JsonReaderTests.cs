@@ -53,7 +53,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
     /// <summary>Users may upgrade the exporter first and keep using an older version of the status command.</summary>
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public async Task OlderReleasesOfStatusParseTheCurrentApi()
     {
         var programs = Environment.GetEnvironmentVariable("RELEASED")?.Split(':') ?? [];

@@ -10,7 +10,7 @@ public sealed class MatrixTests
 
     public static TheoryData<string> Recordings => [.. RecordedIncidents.Names];
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Names))]
     public void SimulatedIncidentRaisesExactlyTheExpectedAlerts(string name)
     {
@@ -44,7 +44,7 @@ public sealed class MatrixTests
 
     /// <summary>Without Prometheus, the exporter evaluates each cluster separately, using only that cluster's
     /// series.</summary>
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Direct))]
     public void PerClusterEvaluationRaisesTheSameAlertsAsCombinedEvaluation(string name) =>
         Assert.Equal(

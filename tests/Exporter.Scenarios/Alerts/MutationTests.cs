@@ -33,7 +33,7 @@ public sealed class MutationTests(ITestOutputHelper output)
 
     /// <summary>Each mutant meets the shortest incidents of the alerts that it can change, and those in which exporters
     /// vanish or clusters are retired, beside a healthy cluster.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void IncidentsDetectMostMutationsOfTheCompactRules()
     {
         var all = PromtoolRules.Compact.WithoutTexts;
@@ -81,7 +81,7 @@ public sealed class MutationTests(ITestOutputHelper output)
 
     /// <summary>For speed, the mutants run in the exporter's own evaluator, on series that the original rules recorded
     /// once per incident. PromtoolTests checks that this evaluator matches Prometheus.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void IncidentsDetectNearlyAllMutationsOfTheAlertRules()
     {
         // Set MUTATE=NoLeader,QuorumLost to mutate only those rules in a local run.

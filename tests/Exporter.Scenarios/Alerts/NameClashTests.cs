@@ -5,7 +5,7 @@ public sealed class NameClashTests
 {
     [Theory]
     [InlineData("")]
-    [InlineData("beside", Traits = ["Run", "release"])]
+    [InlineData("beside", Traits = [Tier.Name, Tier.Sweeps])]
     public void ClustersThatDifferOnlyInTheirAddressesClashEvenAfterOneHasLostItsQuorum(string settings)
     {
         var other = CompactRulesTests
@@ -27,8 +27,8 @@ public sealed class NameClashTests
 
     [Theory]
     [InlineData("twice")]
-    [InlineData("beside", Traits = ["Run", "release"])]
-    [InlineData("both", Traits = ["Run", "release"])]
+    [InlineData("beside", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("both", Traits = [Tier.Name, Tier.Sweeps])]
     public void AReplacedMemberAndALostExporterAreNoClash(string settings)
     {
         const string Steps = "1:00 kill 1; 2:00 remove 1; 2:10 voter 4; 2:10 start 4; 4:00 exporter 1 leave";

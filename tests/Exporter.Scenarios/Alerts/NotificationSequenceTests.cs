@@ -106,7 +106,7 @@ public sealed class NotificationSequenceTests
 
     /// <summary>The rule of ClientsCannotWrite averages over all sidecars and few samples, and is sure before the
     /// exporter is.</summary>
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData("0:00 host z1 off", "beside step=10")]
     [InlineData("2:00-2:20+0:30*14 writable 0", "beside")]
     [InlineData("0:00-8:00 writable 0", "")]
@@ -120,7 +120,7 @@ public sealed class NotificationSequenceTests
     }
 
     /// <summary>The group of a symptom outlives an outage, and keeps flushing at its own interval.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void ASymptomNeverPagesBeforeTheOutageThatFollowsAnEarlierOne()
     {
         var evaluations = Enumerable.Range(1, 21).Select(evaluation => evaluation * 10).ToList();

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// <summary>Follows the procedures of docs/operations.md to their end.</summary>
 public sealed class ProcedureTests
 {
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData(
         "1:00 host 1 off; 3:00 disk 1 broken; 3:00 disk 2 broken; 4:00 disk 1 repaired; 4:00 disk 2 repaired; "
             + "4:00 empty 1; 4:00 empty 2; 5:00 unregister http://10.1.0.1:8889"

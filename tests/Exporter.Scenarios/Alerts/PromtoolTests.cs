@@ -22,7 +22,7 @@ public sealed class PromtoolTests
 
     /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its
     /// threshold.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task EvaluatorMatchesPromtoolForEveryAlert() =>
         await Parallel.ForEachAsync(
             IncidentBatch.Split(
@@ -48,7 +48,7 @@ public sealed class PromtoolTests
             }
         );
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task EvaluatorMatchesPromtoolForEveryRecordedIncident()
     {
         foreach (var name in RecordedIncidents.Names)

@@ -82,7 +82,7 @@ public sealed class RestartedExporterTests
         Assert.True(addsPage == (name == PagesUnderAnotherName), $"\n{whole}became\n{restarted}");
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void EachExemptionIsStillNeeded() =>
         Assert.All(
             NeedEarlierProbes
@@ -95,14 +95,14 @@ public sealed class RestartedExporterTests
             Assert.Fail
         );
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Watched))]
     public void PrometheusRaisesTheSameAlertsWhenTheExporterRestarts(string name) =>
         CheckPrometheus(name, allowsExemption: true);
 
     /// <summary>Here the exporter evaluates the rules instead of Prometheus, and restores alerts from its state
     /// file.</summary>
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Direct))]
     public void BuiltInEvaluatorRaisesTheSameAlertsWhenTheExporterRestarts(string name) =>
         CheckBuiltIn(name, allowsExemption: true);

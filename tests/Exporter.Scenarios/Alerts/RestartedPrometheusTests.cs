@@ -25,7 +25,7 @@ public sealed class RestartedPrometheusTests
 
     /// <summary>A Prometheus that starts during an outage must still page, so no paging alert may depend on older
     /// data.</summary>
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Paging))]
     public void PrometheusStartedDuringAnOutageStillPages(string name)
     {

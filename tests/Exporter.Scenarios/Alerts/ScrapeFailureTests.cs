@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace ClustermgrExporter.Scenarios.Alerts;
 
 /// <summary>Checks that the alert rules tolerate a single failed scrape.</summary>
-[Trait("Run", "release")]
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class ScrapeFailureTests
 {
     /// <summary>The two shortest incidents for each alert, preferring those with one cluster. Excludes incidents in

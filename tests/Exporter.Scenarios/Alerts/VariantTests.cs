@@ -20,7 +20,7 @@ public sealed class VariantTests
     public void SidecarsRaiseTheSameCompactPagesAsOneExporter(string name) =>
         AssertSameCompactPages(Incidents.Named(name), ExporterPlacement.Sidecars);
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Fine))]
     public void TwoExportersRaiseTheSameAlertsAsOne(string name)
     {
@@ -33,7 +33,7 @@ public sealed class VariantTests
         AssertAlertsResolve(incident, Matrix.Timeline(incident), timeline);
     }
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Fine))]
     public void SidecarsRaiseTheSameAlertsAsACentralExporter(string name)
     {
@@ -49,7 +49,7 @@ public sealed class VariantTests
         AssertAlertsResolve(incident, Matrix.Timeline(incident), timeline);
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void SingleExporterAbsentAlertFiresWhenAllExportersAreDown()
     {
         var timeline = IncidentRun.Play(Incidents.Named("the-exporters-are-gone")).Evaluate(Matrix.Rules);
@@ -58,7 +58,7 @@ public sealed class VariantTests
         Assert.Equal(("ExporterAbsent", "cluster=\"all clusters\""), (firing.Alert, firing.Labels));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void StoppedDemoRaisesNoAlertAndDoesNotMaskARealCluster()
     {
         var demo = IncidentRun.Play(Incidents.Named("a-demo-ends"), name: "demo");
@@ -68,7 +68,7 @@ public sealed class VariantTests
         Assert.Equal("ExporterAbsent", Assert.Single(beside.Firings).Alert);
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void SimultaneousIncidentsInTwoClustersRaiseIndependentAlerts()
     {
         var one = Incidents.Named("both-followers-killed");
@@ -190,7 +190,7 @@ public sealed class VariantTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void MemberStillDownFiresWithoutOutage()
     {
         var rules = CommandOutput.Run("rules", "--drop=Outage").Output;

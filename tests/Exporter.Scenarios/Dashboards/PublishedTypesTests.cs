@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Scenarios.Dashboards;
 
 /// <summary>Type-checks the dashboards against Grafana's published TypeScript schema. tests/web/dashboards/typed.ts
 /// describes what the schema does not cover.</summary>
-[Trait("Run", "release")]
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class PublishedTypesTests
 {
     private const string Newest = "@grafana/schema";
@@ -80,7 +80,7 @@ public sealed class PublishedTypesTests
         var tsc = Path.Combine(modules, "typescript", "bin", "tsc");
         Assert.SkipUnless(
             File.Exists(tsc),
-            "tests/web/node_modules is missing; tests/release.sh installs it, or npm ci in tests/web"
+            "tests/web/node_modules is missing; tests/run-all.sh release installs it, or npm ci in tests/web"
         );
         using var folder = new TempFolder();
         Directory.CreateDirectory(Path.Combine(folder.Path, "node_modules", "@grafana"));

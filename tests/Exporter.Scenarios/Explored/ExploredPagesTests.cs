@@ -63,7 +63,7 @@ public sealed class ExploredPagesTests
         new("kill 1", "start 1"),
     ];
 
-    [Fact, Trait("Run", "release"), Trait("Seeds", "EXPLORE")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps), Trait(Tier.Name, Tier.Explore)]
     public void NoPageIsMissedNoneOpensAfterItsFaultAndEachEnds()
     {
         var seeds = ExploredTests.SelectSeeds(
@@ -94,7 +94,7 @@ public sealed class ExploredPagesTests
     public static TheoryData<string, string> Repairs => new(Faults.Select(fault => (fault.Begin, fault.End)));
 
     /// <summary>The random runs cannot judge this, because they allow a page shortly after its fault.</summary>
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Repairs))]
     public void TheRepairOfAFaultOpensNoPage(string begin, string end)
     {

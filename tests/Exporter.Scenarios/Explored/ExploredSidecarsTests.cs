@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Scenarios.Explored;
 /// <see cref="ExploredTests"/>.</summary>
 public sealed class ExploredSidecarsTests
 {
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void HeartbeatsThatAMemberHasLostOpenNoPageWhenItReturns()
     {
         using var site = new SidecarSite(5, 1798770737).Play(
@@ -20,7 +20,7 @@ public sealed class ExploredSidecarsTests
 
     /// <summary>A sidecar without a vote sends in doubt, so 5% of the incidents may have a false page. The share
     /// scatters in a run of fewer than 200, which may have twice as many.</summary>
-    [Fact, Trait("Run", "release"), Trait("Seeds", "EXPLORE")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps), Trait(Tier.Name, Tier.Explore)]
     public void NoPageIsLostAndFewAreFalseOrRepeated()
     {
         var seeds = ExploredTests.SelectSeeds(Environment.GetEnvironmentVariable("EXPLORE") ?? "1-30,6224");

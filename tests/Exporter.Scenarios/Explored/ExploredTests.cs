@@ -2,12 +2,12 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Scenarios.Explored;
 
-/// <summary>Randomized fault injection. tests/explore.sh runs it with new seeds.</summary>
+/// <summary>Randomized fault injection. tests/run-all.sh explore runs it with new seeds.</summary>
 public sealed partial class ExploredTests
 {
     /// <summary>EXPLORE=100-200 runs that range of seeds. EXPLORE=100 runs one seed and adds the alert timeline to
     /// failures. EXPLORE=0.5h runs new seeds for that long.</summary>
-    [Fact, Trait("Run", "release"), Trait("Seeds", "EXPLORE")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps), Trait(Tier.Name, Tier.Explore)]
     public void AlertsMatchTheTrueClusterStateUnderRandomFaults()
     {
         // The default seed, 15, has a canary and an Alertmanager outage.
@@ -67,7 +67,7 @@ public sealed partial class ExploredTests
 
     /// <summary>A known defect of the classic rules. Both exporters page for two dead IDCs, and see them return. For
     /// the twin, the risk becomes unknown just before keep_firing_for ends, so the rules hold its alert.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AClassicAlertStaysOpenIfItsConditionBecomesUnknownSoonAfterItsEnd()
     {
         const ulong Seed = 1798919135;
@@ -111,7 +111,7 @@ public sealed partial class ExploredTests
         }
     }
 
-    /// <summary>Prints a result of tests/explore.sh. A usual run prints nothing.</summary>
+    /// <summary>Prints a result of tests/run-all.sh explore. A usual run prints nothing.</summary>
     internal static void Report(string text)
     {
         if (Environment.GetEnvironmentVariable("EXPLORE") is not null)

@@ -13,14 +13,14 @@ public sealed class FailingSidecarTests
         9,
         "40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2",
         "QuorumDown. QuorumDown",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
     [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "")]
     [InlineData(4, "login; 41 sidecar 3 dark; 128 sidecar 3 heal", "")]
-    [InlineData(4, "40 sidecar 3 alone", "QuorumDown", Traits = ["Run", "release"])]
+    [InlineData(4, "40 sidecar 3 alone", "QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 hang 1; 100 sidecar 3 alone", "MemberFault QuorumDown")]
-    [InlineData(4, "40 apart 3 1", "MemberFault", Traits = ["Run", "release"])]
+    [InlineData(4, "40 apart 3 1", "MemberFault", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     [InlineData(3, "20 sidecar 2 poweroff; 60 sidecar 1 dark; 105 sidecar 1 heal", "QuorumDown")]
     // The others must not keep resolving the page of a sidecar that they cannot ask.
@@ -28,14 +28,14 @@ public sealed class FailingSidecarTests
         9,
         "40 kill 2 3; 100 start 2 3; 260 sidecar 3 alone",
         "QuorumDown. QuorumDown",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     // The sidecar returns when the others have forgotten the page.
     [InlineData(
         14,
         "40 io 5 hung; 170 sidecar 3 stop; 180 io 5 none; 720 sidecar 3 start",
         "DiskHung.",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(14, "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start", "DiskBroken.")]
     // A sidecar that cannot count requests must not reopen their page.
@@ -43,7 +43,7 @@ public sealed class FailingSidecarTests
         9,
         "40 failures 100; 120 sidecar 3 alone; 130 failures 0; 330 sidecar 3 heal",
         "AllClientsFail. QuorumDown.",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     // An election must not revive a page that the others have overruled.
     [InlineData(4, "40 sidecar 3 alone; 130 sidecar 3 heal; 180 kill 1", "QuorumDown.")]
@@ -58,14 +58,14 @@ public sealed class FailingSidecarTests
         7,
         "login; 40 io 5 hung; 170 sidecar 3 stop; 180 io 5 none; 260 sidecar 3 start",
         "DiskHung.",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(5, "40 io 5 hung; 175 sidecar 3 no-alerting", "DiskHung")]
     [InlineData(
         13,
         "40 io 5 hung; 170 sidecar 3 no-blobnodes; 190 io 5 none",
         "DiskHung.",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     public void OnlyTheRightPagesReachAlertmanager(int minutes, string steps, string pages)
     {
@@ -86,34 +86,34 @@ public sealed class FailingSidecarTests
         "clock 1 28800; 40 io 5 hung; 170 sidecar 1 stop; 170 sidecar 2 stop; 170 sidecar 3 stop; 180 io 5 none; "
             + "500 sidecar 2 start; 600 io 5 hung",
         "DiskHung. DiskHung",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(3, "clock 3 -300; 40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     [InlineData(
         7,
         "clock 1 0.2; 0 sidecar 2 absent; 0 sidecar 3 absent; 40 kill 2 3; 100 start 2 3; 300 kill 2 3",
         "QuorumDown. QuorumDown",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     // A page that is held is posted to an Alertmanager that has restarted.
     [InlineData(
         8,
         "40 failures 100; 130 traffic 0; 200 alertmanager down; 330 alertmanager up",
         "AllClientsFail",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         9,
         "login; 40 sidecar 3 alone; 140 sidecar 3 poweroff; 420 kill 2",
         "QuorumDown. QuorumDown",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(3, "70 sidecar 3 replay; 80 kill 1 2", "QuorumDown")]
     [InlineData(
         8,
         "own-access; 40 process ACCESS stranded; 150 process ACCESS none z0; 150 process ACCESS none z1",
         "AllClientsFail",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(3, "40 sidecar 3 wrong-secret", "MonitoringBlind")]
     // The pages of the last sidecar do not expire while it is cut off.
@@ -121,7 +121,7 @@ public sealed class FailingSidecarTests
         8,
         "40 disk 5 broken; 90 sidecar 1 poweroff; 90 sidecar 2 poweroff",
         "DiskBroken QuorumDown",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     // The quorum returns while the sidecar looks again.
     [InlineData(
@@ -135,9 +135,9 @@ public sealed class FailingSidecarTests
 
     [Theory]
     [InlineData("alone", 40)]
-    [InlineData("alone", 60, Traits = ["Run", "release"])]
-    [InlineData("cut", 50, Traits = ["Run", "release"])]
-    [InlineData("dark", 30, Traits = ["Run", "release"])]
+    [InlineData("alone", 60, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("cut", 50, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("dark", 30, Traits = [Tier.Name, Tier.Sweeps])]
     public void RebootsAfterAPartitionOpenNoPage(string partition, int rebootsAfter)
     {
         var down = 130 + rebootsAfter;
@@ -151,7 +151,7 @@ public sealed class FailingSidecarTests
         Assert.True(site.Alerts.TrueForAll(alert => alert.From < 130), $"{site}");
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void ASidecarThatIsCutOffDoesNotReopenThePageOfAProxyThatItCannotReach()
     {
         using var site = new SidecarSite().Play(
@@ -177,8 +177,8 @@ public sealed class FailingSidecarTests
     /// <summary>A firewall can block new connections, and let the established ones to the members pass.</summary>
     [Theory]
     [InlineData(169)]
-    [InlineData(172, Traits = ["Run", "release"])]
-    [InlineData(176, Traits = ["Run", "release"])]
+    [InlineData(172, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(176, Traits = [Tier.Name, Tier.Sweeps])]
     public void ASidecarThatReachedOnlyTheMembersPagesNobodyWhenItsNetworkReturns(int healedAt)
     {
         using var site = new SidecarSite().Play(240, $"40 sidecar 3 only-members; {healedAt} sidecar 3 heal");
@@ -204,11 +204,11 @@ public sealed class FailingSidecarTests
         "60 sidecar 1 stop; 90 sidecar 2 stop; 95 sidecar 2 start",
         "SidecarDown",
         "failed ok",
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData("60 sidecar 1 no-alertmanager", "SidecarDown", "failed ok")]
-    [InlineData("60 sidecar 1 replay", "SidecarDown", "failed ok", Traits = ["Run", "release"])]
-    [InlineData("0 sidecar 1 stop", "", "warning ok", Traits = ["Run", "release"])]
+    [InlineData("60 sidecar 1 replay", "SidecarDown", "failed ok", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0 sidecar 1 stop", "", "warning ok", Traits = [Tier.Name, Tier.Sweeps])]
     public void ASidecarThatHasStoppedWorkingRaisesOneTicketAndFailsDoctor(string steps, string ticket, string checks)
     {
         using var site = new SidecarSite().Play(420, steps);

@@ -32,7 +32,7 @@ public sealed class TrueNumbersTests
         ("isolate 2", "heal 2"),
     ];
 
-    [Fact, Trait("Seeds", "EXPLORE")]
+    [Fact, Trait(Tier.Name, Tier.Explore)]
     public void EachNumberIsTrueWithinOneIntervalOfItsSource()
     {
         var wanted = Environment.GetEnvironmentVariable("EXPLORE");
@@ -61,7 +61,7 @@ public sealed class TrueNumbersTests
         "427 io 25 hung; 608 io 25 none; 579 process ACCESS stranded z1; 720 process ACCESS none z1; "
             + "757 service PROXY off z1; 860 service PROXY on z1",
         1000,
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     // A disk breaks while all disks are being listed.
     [InlineData("285 kill 2 3; 334 start 2 3; 357 disk 20 broken; 445 disk 20 repairing", 500)]
@@ -72,7 +72,7 @@ public sealed class TrueNumbersTests
         Assert.Empty(new NumberJudge(run).FindMistakes());
     }
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     // The last reading has 9% of failures, after others with 100%. It is taken for one second of a total outage.
     [InlineData(1798920267, "writes are said to resume at 801 s")]
     // Hosts are probed in turn, so one host of a dead IDC is found a poll before the others.

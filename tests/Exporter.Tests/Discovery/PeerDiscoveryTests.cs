@@ -227,9 +227,9 @@ public sealed class PeerDiscoveryTests : IDisposable
 
     [Theory]
     [InlineData(1, true)]
-    [InlineData(2, true, Traits = ["Run", "release"])]
-    [InlineData(1, false, Traits = ["Run", "release"])]
-    [InlineData(2, false, Traits = ["Run", "release"])]
+    [InlineData(2, true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(1, false, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(2, false, Traits = [Tier.Name, Tier.Sweeps])]
     public async Task FirewalledPeersRaiseVoterMismatchButNoIncident(int beside, bool isFromTheStart)
     {
         var isClosed = isFromTheStart;
@@ -276,7 +276,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         await registry.StopAsync();
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task SidecarsThatRequireALoginAreQueriedOnceAndAHintIsLogged()
     {
         _intercept = url => url.Port == 19998 ? new(HttpStatusCode.Unauthorized) : null;

@@ -26,7 +26,7 @@ public sealed class IncidentRecorderTests : IDisposable
         GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/timeline.md", IncidentMarkdown.Format(incident));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void OldBrokenDiskAndALaterQuorumLossAreSeparateIncidents()
     {
         _recorded.Run(240, "disk 5 broken");
@@ -42,9 +42,9 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Empty(_recorded.Incidents[0].WriteFailures);
     }
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData(20)]
-    [InlineData(200, Traits = ["Run", "release"])]
+    [InlineData(200, Traits = [Tier.Name, Tier.Sweeps])]
     public void EachCauseHasItsOwnRowWithItsOwnEnd(int seconds)
     {
         _recorded.Run(seconds, "disk 5 repairing");
@@ -59,7 +59,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.InRange(_recorded.Incidents[0].End, repaired, repaired.AddMinutes(3));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void TheAgeOfALostQuorumDoesNotBeginAgainWhenClientsFail()
     {
         _recorded.Run(600, "kill 3");
@@ -113,7 +113,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Equal(StatusLevel.Ticket, VerdictText.GetLevel(status));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task ClientImpactIsAccurateToACanaryIntervalAcrossARestart()
     {
         var failed = _recorded.Now;
@@ -169,7 +169,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Matches(bar, recorder.Save()!.Writes.Minutes.TrimStart('.'));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AMemberThatFlapsIsOneIncidentOfBoundedLength()
     {
         for (var flap = 0; flap < 30; flap++)
@@ -183,7 +183,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.InRange(incident.Omitted, 20, 100);
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void TwoOutagesAreTwoIncidentsWhileADiskStaysBroken()
     {
         _recorded.Run(20, "disk 5 broken");
@@ -199,7 +199,7 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Equal("disks_broken", Assert.Single(_recorded.Incidents, incident => incident.Ongoing).Cause);
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task AStalledRepairStaysOneIncidentAcrossARestart()
     {
         using var recorded = new RecordedCluster(schedulersRun: true);

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Metrics;
 public sealed class SampleCountTests(ITestOutputHelper output)
 {
     /// <summary>Every list of faulty disks, hosts and pages is full.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void TheWorstCaseStaysBelowTheStatedNumberOfSamples()
     {
         IEnumerable<string> steps =

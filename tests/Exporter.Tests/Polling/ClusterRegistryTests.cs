@@ -17,7 +17,7 @@ public sealed class ClusterRegistryTests
     }
 
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public void ListReadsOfManyClustersAreSpreadOverTheInterval()
     {
         const int clusters = 1_000;

@@ -162,7 +162,7 @@ public sealed class DiskFaultTests : SimulatedPolling
         Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskHung.No));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AHungDiskAmong600BlobnodesIsNamedWithinThreeMinutes()
     {
         Start(new() { BlobnodesPerIdc = 200, DisksPerBlobnode = 2 });

@@ -31,7 +31,7 @@ public sealed class DiskPollingTests
 
     /// <summary>Repaired disks stay registered forever, so after some years they exceed the exporter's limit on listed
     /// disks.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AmongHundredsOfReplacedDisksTheOneThatIsNotReplacedIsFound()
     {
         using var cluster = new SimulatedCluster(
@@ -126,7 +126,7 @@ public sealed class DiskPollingTests
     }
 
     /// <summary>With this many expired disks, clustermgr does not update the health scores of its volumes.</summary>
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void VolumesAreAtRiskWhenMoreThanTwoThousandDisksExpire()
     {
         using var cluster = new SimulatedCluster(

@@ -64,9 +64,19 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData(ServerVersion.V35, "process 2 nometrics", "HTTP 500")]
-    [InlineData(ServerVersion.Master, "process 2 nometrics", "HTTP 500", Traits = ["Run", "release"])]
-    [InlineData(ServerVersion.Master, "process 2 signin", "has no counters of the disk", Traits = ["Run", "release"])]
-    [InlineData(ServerVersion.Master, "firewall reject", "its blobnode does not respond", Traits = ["Run", "release"])]
+    [InlineData(ServerVersion.Master, "process 2 nometrics", "HTTP 500", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        ServerVersion.Master,
+        "process 2 signin",
+        "has no counters of the disk",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        ServerVersion.Master,
+        "firewall reject",
+        "its blobnode does not respond",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void OnlyAMeasurementClearsAHungDisk(ServerVersion version, string obstacle, string reason)
     {
         Start(new() { Version = version });
@@ -81,8 +91,8 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData("slow", "signin", "disk_slow")]
-    [InlineData("damaged", "signin", "shards_fail", Traits = ["Run", "release"])]
-    [InlineData("damaged", "nometrics", "shards_fail", Traits = ["Run", "release"])]
+    [InlineData("damaged", "signin", "shards_fail", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("damaged", "nometrics", "shards_fail", Traits = [Tier.Name, Tier.Sweeps])]
     public void OnlyAMeasurementClearsAnyOtherVerdict(string fault, string obstacle, string cause)
     {
         Start(new());
@@ -107,9 +117,9 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData(ServerVersion.V35, "host 2 off", "host 2 on")]
-    [InlineData(ServerVersion.Master, "host 2 off", "host 2 on", Traits = ["Run", "release"])]
-    [InlineData(ServerVersion.Master, "inspect 5 reset", "inspect 5 reset", Traits = ["Run", "release"])]
-    [InlineData(ServerVersion.Master, "kill 1", "kill 2", Traits = ["Run", "release"])]
+    [InlineData(ServerVersion.Master, "host 2 off", "host 2 on", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.Master, "inspect 5 reset", "inspect 5 reset", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.Master, "kill 1", "kill 2", Traits = [Tier.Name, Tier.Sweeps])]
     public void CorruptionOutlastsItsCounterAndTheDiskList(ServerVersion version, string first, string second)
     {
         Start(new() { Version = version });

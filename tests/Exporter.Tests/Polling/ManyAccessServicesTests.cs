@@ -4,10 +4,10 @@ namespace ClustermgrExporter.Tests.Polling;
 
 public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
 {
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData(100, "service ACCESS off")]
-    [InlineData(100, "process ACCESS stranded", Traits = ["Run", "release"])]
-    [InlineData(256, "process ACCESS hung", Traits = ["Run", "release"])]
+    [InlineData(100, "process ACCESS stranded", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(256, "process ACCESS hung", Traits = [Tier.Name, Tier.Sweeps])]
     public void AnOutageOfAllServicesPagesWithBoundedSeries(int count, string fault)
     {
         using var cluster = Start(count, [], out var polled);

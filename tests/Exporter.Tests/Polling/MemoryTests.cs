@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Tests.Polling;
 
 [Collection(nameof(MemoryTests))]
 [CollectionDefinition(nameof(MemoryTests), DisableParallelization = true)]
-[Trait("Run", "release")]
+[Trait(Tier.Name, Tier.Sweeps)]
 public sealed class MemoryTests
 {
     [Fact]

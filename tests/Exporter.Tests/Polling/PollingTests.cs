@@ -314,7 +314,7 @@ public sealed class PollingTests
         Assert.Empty(polled.Analysis.Evaluated().Alerts);
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void PollsOfAThousandClustersAreSpreadOverTheInterval()
     {
         var polled = new PollingFixture

@@ -32,7 +32,7 @@ public sealed class SparedSwitchTests : IDisposable
 
     public void Dispose() => _cluster.Dispose();
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void SwitchesEnabledInTheSchedulerAreReadEveryFiveMinutesAndOthersEveryRound()
     {
         var polled = Polled();

@@ -105,7 +105,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
         Assert.Equal((2, false), (Risk.Worst?.Left, Risk.Worst?.IsWorstCase));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void CodeModesOfManyVolumesAreReadUntilTheRiskIsExact()
     {
         Start(

@@ -29,7 +29,7 @@ public sealed partial class RuleProofTests
     public Task ThirtyRandomExpressionsEvaluateAsInPrometheus() => ProveAsync(seed: 1, rules: 30);
 
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public Task FiveHundredRandomExpressionsEvaluateAsInPrometheus() => ProveAsync(seed: 2, rules: 500);
 
     private static async Task ProveAsync(int seed, int rules)

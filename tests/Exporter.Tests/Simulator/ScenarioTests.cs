@@ -4,7 +4,7 @@ public sealed class ScenarioTests
 {
     public static TheoryData<string> Names => [.. Scenario.All.Select(s => s.Name)];
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Names))]
     public async Task ScenarioIsDeterministicForAGivenSeed(string name)
     {

@@ -316,7 +316,7 @@ public sealed class ApiTests
     }
 
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public async Task ListOfAThousandClustersHasABoundedSize()
     {
         await using var site = await StatusSite.StartAsync([

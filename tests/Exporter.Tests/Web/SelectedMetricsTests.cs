@@ -20,7 +20,7 @@ public sealed class SelectedMetricsTests
         Assert.Equal(["a", "b", "c"], Clusters(await site.TextAsync("/prom/metrics?other=1")));
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task HundredLongClusterNamesFitInOneScrapeRequest()
     {
         string[] names = [.. Enumerable.Range(0, 100).Select(i => $"{new string('n', 120)}-{i:D3}")];

@@ -14,10 +14,10 @@ public sealed class ServerTextTests
     [Theory]
     [InlineData("io 5 failing", "/data/disk1")]
     [InlineData("io 5 hung", "/data/disk1")]
-    [InlineData("disk 5 broken", "10.1.0.2:8889", Traits = ["Run", "release"])]
-    [InlineData("host 2 off; host 3 off", "10.1.0.2:8889", Traits = ["Run", "release"])]
-    [InlineData("host z1 off", "z1", Traits = ["Run", "release"])]
-    [InlineData("service PROXY off z1", "z1", Traits = ["Run", "release"])]
+    [InlineData("disk 5 broken", "10.1.0.2:8889", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host 2 off; host 3 off", "10.1.0.2:8889", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host z1 off", "z1", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("service PROXY off z1", "z1", Traits = [Tier.Name, Tier.Sweeps])]
     public async Task AnIncidentPagesAndShowsTheNameAsText(string faults, string name)
     {
         var clock = new ManualClock();

@@ -344,7 +344,7 @@ public sealed partial class StatusPageTests
     }
 
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public async Task ThousandClustersArePaginatedAndSearchCoversAllPages()
     {
         var names = Enumerable.Range(0, 1000).Select(i => $"cluster-{i:0000}").ToArray();
@@ -529,7 +529,7 @@ public sealed partial class StatusPageTests
         );
     }
 
-    [Fact, Trait("Run", "release")]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task PlotRangeCanBeTenMinutesAnHourOrTheWholeHistory()
     {
         await using var site = await StatusSite.StartAsync(clock => new SimulatedCluster(

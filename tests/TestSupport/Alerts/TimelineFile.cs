@@ -1,7 +1,6 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Reads timelines.txt, the golden file of when each incident's alerts fire. UPDATE_GOLDEN=1 rewrites
-/// it.</summary>
+/// <summary>Reads timelines.txt, the golden file of when each incident's alerts fire.</summary>
 internal static class TimelineFile
 {
     private static readonly string Path = AlertFiles.InRepository("tests/Exporter.Scenarios/Alerts/timelines.txt");

@@ -26,9 +26,9 @@ public sealed class RulesBlockTests : IDisposable
 
     [Theory]
     [InlineData("kill 3")]
-    [InlineData("kill 2 3", Traits = ["Run", "release"])]
-    [InlineData("host 1 off", Traits = ["Run", "release"])]
-    [InlineData("io 5 hung", Traits = ["Run", "release"])]
+    [InlineData("kill 2 3", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host 1 off", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("io 5 hung", Traits = [Tier.Name, Tier.Sweeps])]
     public void DirectAlertsHaveTheNamesAndLabelsThatPrometheusSends(string fault)
     {
         var incident = IncidentTable.Create([$"direct {fault}", "20:00", "", $"1:00 {fault}", ""]);

@@ -4,8 +4,8 @@ public sealed class FaultFileTests
 {
     [Theory]
     [InlineData("io 5 corrupt", "inspect 5 reset", "disk_corrupt")]
-    [InlineData("io 5 hung", "process 2 nometrics", "disk_hung", Traits = ["Run", "release"])]
-    [InlineData("io 5 hung", "io 5 none", null, Traits = ["Run", "release"])]
+    [InlineData("io 5 hung", "process 2 nometrics", "disk_hung", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("io 5 hung", "io 5 none", null, Traits = [Tier.Name, Tier.Sweeps])]
     public async Task AVerdictSurvivesARestartUntilAMeasurementClearsIt(string fault, string meanwhile, string? cause)
     {
         using var recorded = new RecordedCluster();
@@ -20,11 +20,11 @@ public sealed class FaultFileTests
     /// <summary>After a rollback to 1.4.0, faults.json stays as it is until the next upgrade.</summary>
     [Theory]
     [InlineData("kill 2 3", "start 2 3", true)]
-    [InlineData("kill 2 3", "start 2 3", false, Traits = ["Run", "release"])]
+    [InlineData("kill 2 3", "start 2 3", false, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("io 5 hung", "io 5 none", true)]
-    [InlineData("io 5 hung", "io 5 none", false, Traits = ["Run", "release"])]
-    [InlineData("", "disk 5 repaired", true, Traits = ["Run", "release"])]
-    [InlineData("", "disk 5 repaired", false, Traits = ["Run", "release"])]
+    [InlineData("io 5 hung", "io 5 none", false, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("", "disk 5 repaired", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("", "disk 5 repaired", false, Traits = [Tier.Name, Tier.Sweeps])]
     public async Task AnOldFilePagesForNoFaultThatIsOver(string fault, string meanwhile, bool isDated)
     {
         using var recorded = new RecordedCluster();
@@ -43,9 +43,9 @@ public sealed class FaultFileTests
 
     [Theory]
     [InlineData("kill 3", "", false)]
-    [InlineData("io 5 hung", "", false, Traits = ["Run", "release"])]
-    [InlineData("", "disk 5 repaired", true, Traits = ["Run", "release"])]
-    [InlineData("", "disk 5 repaired", false, Traits = ["Run", "release"])]
+    [InlineData("io 5 hung", "", false, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("", "disk 5 repaired", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("", "disk 5 repaired", false, Traits = [Tier.Name, Tier.Sweeps])]
     public async Task APageHasItsVoteBackWithin90SecondsOfAShortRestart(string fault, string meanwhile, bool isDated)
     {
         using var recorded = new RecordedCluster();

@@ -18,16 +18,16 @@ public sealed class LargeClusterTests
     [Theory]
     [InlineData("", "10.1.0.1", false)]
     [InlineData("", "10.1.0.1 10.1.1.1", true)]
-    [InlineData("host 41 off", "10.1.0.1", true, Traits = ["Run", "release"])]
+    [InlineData("host 41 off", "10.1.0.1", true, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(
         "host 41 off; host 42 off; host 43 off; host 44 off; host 45 off; host 46 off; host 47 off; host 48 off; "
             + "host 49 off; host 50 off",
         "10.1.0.1",
         true,
-        Traits = ["Run", "release"]
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData("disk 81 readonly", "10.1.0.1", true, Traits = ["Run", "release"])]
-    [InlineData("disk 1 readonly; disk 2 readonly", "10.1.0.1", false, Traits = ["Run", "release"])]
+    [InlineData("disk 81 readonly", "10.1.0.1", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("disk 1 readonly; disk 2 readonly", "10.1.0.1", false, Traits = [Tier.Name, Tier.Sweeps])]
     public void SimulatedRemovalHasTheSameImpactWithAndWithoutAVolumeScan(string commands, string hosts, bool isHarmful)
     {
         using var cli = new AdminCliFixture(ManyVolumes);

@@ -94,7 +94,7 @@ public sealed class CompletionTests : IDisposable
     /// <summary>Bash inserts a completion after the last = or colon if COMP_WORDBREAKS contains those
     /// characters.</summary>
     [Theory]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     [InlineData(" =:", "task ", "disable enable list")]
     [InlineData(" =:", "demo --scenario=leader-l", "leader-lost")]
     [InlineData(" ", "demo --scenario=leader-l", "--scenario=leader-lost")]
@@ -129,7 +129,7 @@ public sealed class CompletionTests : IDisposable
     }
 
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public async Task FishScriptCompletesCommandsAndValues()
     {
         var program = CreateProgram();
@@ -154,7 +154,7 @@ public sealed class CompletionTests : IDisposable
     /// <summary>zsh's own functions are replaced by stubs that print their arguments, so that no terminal is
     /// needed.</summary>
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public async Task ZshScriptCompletesCommandsFlagsAndFiles()
     {
         const string Stubs = """
@@ -178,7 +178,7 @@ public sealed class CompletionTests : IDisposable
     }
 
     [Fact]
-    [Trait("Run", "release")]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public async Task PowerShellScriptCompletesCommandsAndValues()
     {
         var program = CreateProgram();

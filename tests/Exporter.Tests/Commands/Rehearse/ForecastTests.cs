@@ -14,10 +14,10 @@ public sealed class ForecastTests(ITestOutputHelper output)
     /// <summary>IncidentRun scrapes 2.5 s after the nominal time of each step.</summary>
     private static readonly TimeSpan LabelOffset = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>Four representative scenarios, or all of them if INCIDENT is set, as tests/release.sh does.</summary>
+    /// <summary>Four representative scenarios, or all of them if INCIDENT is set.</summary>
     public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name)];
 
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Scenarios))]
     public async Task ForecastPredictsTheAlertsOfTheRulesAndTheirTiming(string name)
     {

@@ -145,7 +145,7 @@ public sealed class StatusScenarioTests
 
     /// <summary>The exporter may be rate limited. If the second request is rejected, the alerts from the first are
     /// still used.</summary>
-    [Theory, Trait("Run", "release")]
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData(2, 121)]
     [InlineData(1, 0)]
     public async Task StatusFetchesAlertsAndAllClustersInTwoRequests(int requests, int reports)
