@@ -37,7 +37,7 @@ public sealed class MutationTests(ITestOutputHelper output)
     public void IncidentsDetectMostMutationsOfTheCompactRules()
     {
         var all = PromtoolRules.Compact.WithoutTexts;
-        // CompactFileTests checks that the other pages are copies of QuorumDown.
+        // GeneratedRulesTests checks that the other pages are copies of QuorumDown.
         var copies = Enum.GetNames<PageKind>().Except([nameof(PageKind.QuorumDown)]);
         var mutants = all
             .All.Where(rule => !copies.Contains(rule.Name))

@@ -3,8 +3,7 @@ namespace ClustermgrExporter.Tests.Metrics;
 /// <summary>Limits the number of series that one cluster adds to Prometheus.</summary>
 public sealed class SeriesCountTests
 {
-    /// <summary>The goal is 330. Two more are the votes that overrule an inferred failure of clients, four
-    /// belong to the switch shard_node_slice_repair, and seven give panels the counts of disks and the risk.</summary>
+    /// <summary>The limit that docs/limits.md gives. The goal is 330.</summary>
     private const int Most = 343;
 
     [Fact]

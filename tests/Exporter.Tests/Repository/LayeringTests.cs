@@ -2,25 +2,29 @@ namespace ClustermgrExporter.Tests.Repository;
 
 public sealed class LayeringTests
 {
-    /// <summary>The directories of src/Server. Each may use only those before it.</summary>
+    /// <summary>The directories of src/Server. Each may use only those before it. A subdirectory that is not listed
+    /// belongs to its parent.</summary>
     private static readonly string[] Layers =
     [
+        "Formatting",
         "Logging",
         "Configuration",
         "Storage",
-        "Verdicts",
+        "Status.Verdicts",
+        "Status.Documents",
+        "Status.Reports",
         "History",
         "Polling",
         "Discovery",
-        "Documents",
-        "Exposition",
-        "Classic",
-        "Scraping",
-        "Telemetry",
-        "RuleFiles",
-        "RuleEvaluation",
-        "AlertSending",
-        "SavedState",
+        "Metrics.Exposition",
+        "Metrics.Families",
+        "Metrics.Classic",
+        "Metrics.Telemetry",
+        "Metrics",
+        "Alerting.Rules",
+        "Alerting.Evaluation",
+        "Alerting.Sending",
+        "Alerting.State",
         "Alerting",
         "Web",
         "Hosting",
@@ -30,17 +34,22 @@ public sealed class LayeringTests
     public void TheDirectoriesOfServerDependOneWay()
     {
         var server = AlertFiles.InRepository("src/Server");
+        var files = (
+            from path in Directory.EnumerateFiles(server, "*.cs", SearchOption.AllDirectories)
+            let file = Path.GetRelativePath(server, path)
+            where file.Split('/')[0] is not ("bin" or "obj")
+            select (Name: file, Layer: FindLayer(file.Replace('/', '.')), Text: File.ReadAllText(path))
+        ).ToList();
 
-        Assert.Equal(
-            Layers.Order(),
-            Directory.GetDirectories(server).Select(Path.GetFileName).Except(["bin", "obj"]).Order()
-        );
+        Assert.Empty(files.Where(file => file.Layer < 0).Select(file => $"{file.Name} is in no layer"));
         Assert.Empty(
-            from layer in Layers.Index()
-            from file in Directory.EnumerateFiles($"{server}/{layer.Item}", "*.cs", SearchOption.AllDirectories)
-            from use in Regex.Matches(File.ReadAllText(file), @"\bClustermgrExporter\.(\w+)")
-            where Array.IndexOf(Layers, use.Groups[1].Value) > layer.Index
-            select $"{Path.GetRelativePath(server, file)} uses {use.Value}"
+            from file in files
+            from use in Regex.Matches(file.Text, @"\bClustermgrExporter\.([\w.]+)")
+            where FindLayer($"{use.Groups[1].Value}.") > file.Layer
+            select $"{file.Name} uses {use.Value}"
         );
     }
+
+    private static int FindLayer(string name) =>
+        Array.FindIndex(Layers, layer => name.StartsWith($"{layer}.", StringComparison.Ordinal));
 }
