@@ -59,17 +59,17 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
     }
 
     [Fact]
-    public void UnreadableSecretFileReportsPermissionDenied()
+    public async Task UnreadableSecretFileReportsPermissionDenied()
     {
-        // Root can read any file, so the permission error would not occur.
-        Assert.SkipWhen(OperatingSystem.IsWindows() || Environment.IsPrivilegedProcess, "runs as root");
         folder.Write("locked", ConfigFolder.SecretText, 0);
         Assert.Equal(
             [
                 "1: clusters[0].auth.secret_file \"FOLDER/locked\": permission denied; name a file that holds the "
                     + "secret alone",
             ],
-            folder.ErrorsOf("clusters: [{ name: a, members: [http://h:9998], auth: { secret_file: locked } }]")
+            await Unprivileged.RunAsync(() =>
+                folder.ErrorsOf("clusters: [{ name: a, members: [http://h:9998], auth: { secret_file: locked } }]")
+            )
         );
     }
 }
