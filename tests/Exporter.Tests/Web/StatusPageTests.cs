@@ -618,7 +618,7 @@ public sealed partial class StatusPageTests
     private static void AssertGolden(string name, string page) =>
         GoldenFile.AssertMatches(
             $"tests/Exporter.Tests/Golden/page/{name}.html",
-            Regex.Replace(MainOf(page), "</(div|p|tr|li|main)>", "$0\n"),
+            Regex.Replace(GoldenSwitches.LimitHtml(MainOf(page)), "</(div|p|tr|li|main)>", "$0\n"),
             html => Regex.Replace(Regex.Replace(html, @"\s+", " "), $" ?(</?({Blocks})\\b[^>]*>) ?", "$1")
         );
 

@@ -16,6 +16,9 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
 
     public bool NeedsProof { get; init; }
 
+    /// <summary>Whether the reports have only the <see cref="GoldenSwitches"/>.</summary>
+    public bool IsGolden { get; init; }
+
     public RuleSettings Rules { get; init; } = RuleSettings.Default;
 
     /// <summary>Simulated duration of the last run.</summary>
@@ -107,6 +110,11 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
         }.PollAsync(_ => true, TestContext.Current.CancellationToken);
         var reports = Clock.RunToEnd(polling, atOnce: TimeSpan.FromMinutes(1));
         Took = Clock.GetUtcNow() - began;
-        return [.. clusters.Select(cluster => reports[cluster.Name])];
+        return
+        [
+            .. clusters
+                .Select(cluster => reports[cluster.Name])
+                .Select(report => IsGolden ? GoldenSwitches.Limit(report) : report),
+        ];
     }
 }

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.Tests.Commands.Status;
 
 public sealed class StatusJsonTests
 {
-    private readonly StatusCliFixture _fixture = new();
+    private readonly StatusCliFixture _fixture = new() { IsGolden = true };
 
     [Fact]
     public void StatusJsonMatchesTheGoldenFile()

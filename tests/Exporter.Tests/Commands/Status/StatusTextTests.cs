@@ -10,7 +10,7 @@ public sealed class StatusTextTests
     private static readonly TerminalFormat Narrow = new(80, Colour: false, Wraps: true),
         Wide = new(200, Colour: false, Wraps: true);
 
-    private readonly StatusCliFixture _fixture = new();
+    private readonly StatusCliFixture _fixture = new() { IsGolden = true };
 
     [Fact]
     public void HealthyClusterOutputMatchesTheGoldenFiles()
