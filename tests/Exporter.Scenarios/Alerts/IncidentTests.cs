@@ -15,48 +15,19 @@ public sealed class IncidentTests
         var example = Incidents.All.SingleOrDefault(incident => incident.Cause == cause);
         Assert.True(example is not null, $"Add an incident with the setting cause={cause} to incidents.txt.");
 
-        var transcript = new StringBuilder();
-        var before = "";
-        var found = new HashSet<string>();
-        IncidentRun.Play(
-            example,
-            watch: (at, analysis) =>
-            {
-                found.UnionWith(analysis.Incidents.Select(incident => incident.Cause));
-                Assert.All(
-                    analysis.Incidents,
-                    incident => Assert.InRange(incident.Title.Length, 10, Incident.MaxTitle + 20)
-                );
+        var transcript = Matrix.Transcript(example);
 
-                foreach (var condition in analysis.Diagnosis.Holding.Where(condition => condition.Text.Length > 0))
-                {
-                    var description = analysis.Describe(condition);
-                    Assert.InRange(description.Length, 1, 400);
-                    Assert.False(
-                        condition.Kind.Role == ConditionRole.ClientImpact
-                            && description.StartsWith("Degraded", StringComparison.Ordinal),
-                        description
-                    );
-                    Assert.Contains(
-                        $"{analysis.FindIncident(condition)?.Never}",
-                        description,
-                        StringComparison.Ordinal
-                    );
-                }
-
-                var now = string.Concat(analysis.Incidents.Select(incident => Describe(incident, analysis)));
-                if (now != before)
-                {
-                    transcript.Append(
-                        CultureInfo.InvariantCulture,
-                        $"{AlertTimeline.Clock(at)}\n{(now == "" ? "  nothing\n" : now)}\n"
-                    );
-                    before = now;
-                }
-            }
-        );
-
-        Assert.Contains(cause, found);
+        Assert.All(transcript.Titles, title => Assert.InRange(title.Length, 10, Incident.MaxTitle + 20));
+        foreach (var (role, description, never) in transcript.Conditions)
+        {
+            Assert.InRange(description.Length, 1, 400);
+            Assert.False(
+                role == ConditionRole.ClientImpact && description.StartsWith("Degraded", StringComparison.Ordinal),
+                description
+            );
+            Assert.Contains(never, description, StringComparison.Ordinal);
+        }
+        Assert.Contains(cause, transcript.Causes);
         GoldenFile.AssertMatches($"tests/Exporter.Scenarios/Golden/incidents/{cause}.txt", transcript.ToString());
     }
 
@@ -229,24 +200,6 @@ public sealed class IncidentTests
                 )
         );
         return causes;
-    }
-
-    private static string Describe(Incident incident, ClusterAnalysis analysis)
-    {
-        var explained = analysis
-            .Diagnosis.Conditions.Where(condition =>
-                condition.State == ConditionState.Yes && incident.Explains(condition)
-            )
-            .Select(condition => $"{condition.Kind.Name} {condition.Subject.Member}{condition.Subject.Idc}".TrimEnd())
-            .Distinct();
-        return $"""
-              {incident.Impact}: {incident.Title}
-                do now: {string.Join(' ', incident.Instructions)}
-                never: {incident.Never}
-                fixed when: {incident.FixedWhen}
-                explains: {string.Join(", ", explained)}
-
-            """;
     }
 
     [Fact]

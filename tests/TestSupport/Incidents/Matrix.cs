@@ -12,6 +12,7 @@ internal static class Matrix
     private static readonly ConcurrentDictionary<string, Lazy<InputSeries>> HealthyInputs = new();
     private static readonly ConcurrentDictionary<string, Lazy<AlertTimeline>> Timelines = new();
     private static readonly ConcurrentDictionary<string, ApiAnswers> Answers = new();
+    private static readonly ConcurrentDictionary<string, IncidentTranscript> Transcripts = new();
 
     /// <summary>The shipped rules, parsed for the exporter's own evaluator. PromtoolTests compares that evaluator with
     /// Prometheus.</summary>
@@ -52,6 +53,7 @@ internal static class Matrix
                                 DecidesTickets = true,
                             },
                             incident.Watching,
+                            watch: incident.Cause is { Length: > 0 } ? (Transcripts[incident.Name] = new()).Add : null,
                             whenWorse: registry => Answers[incident.Name] = ApiAnswers.Take(registry)
                         );
                         return incident.Also is { } also ? series.Beside(PlaySecond(also)) : series;
@@ -73,6 +75,13 @@ internal static class Matrix
     {
         Alone(incident);
         return Answers[incident.Name];
+    }
+
+    /// <param name="incident">The example of a cause.</param>
+    public static IncidentTranscript Transcript(AlertIncident incident)
+    {
+        Alone(incident);
+        return Transcripts[incident.Name];
     }
 
     public static AlertTimeline Timeline(AlertIncident incident) =>
