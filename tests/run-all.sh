@@ -17,5 +17,6 @@ fi
 if can_install; then
   (install_programs openssl=openssl update-ca-certificates=ca-certificates git=git) || exit
 fi
-. "tests/tiers/$TIER.sh" "${@:2}"
+[ $# -eq 0 ] || shift
+. "tests/tiers/$TIER.sh"
 finish
