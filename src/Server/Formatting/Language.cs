@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Formatting;
 

@@ -28,7 +28,7 @@ internal sealed class Markup
         return markup;
     }
 
-    public static Markup FromTemplate(Template template) => Defer(template);
+    public static Markup FromTemplate(Action<StringBuilder, Language> render) => Defer(render);
 
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
@@ -63,9 +63,9 @@ internal sealed class Markup
         foreach (var (position, value) in _deferred)
         {
             page.Append(html, from, position - from);
-            if (value is Template template)
+            if (value is Action<StringBuilder, Language> render)
             {
-                template.Render(page, language);
+                render(page, language);
             }
             else
             {

@@ -18,7 +18,7 @@ public sealed class SameAlertsTests
         var alerts = cluster.Alerts.Select(alert => (alert.Name, alert.Sentence)).ToList();
         Assert.NotEmpty(alerts);
 
-        var page = Markup.FromTemplate(new IncidentsTemplate { Status = cluster, Last = null }).ToString();
+        var page = Markup.FromTemplate(new IncidentsTemplate { Status = cluster, Last = null }.Render).ToString();
         Assert.Equal(alerts.Count, page.Split("<li class=").Length - 1);
         Assert.All(alerts, alert => Assert.Contains($"<b>{alert.Name}</b>", page, StringComparison.Ordinal));
         Assert.Equal(alerts, new ClusterDetail(cluster, "").Findings.Select(alert => (alert.Name, alert.Sentence)));

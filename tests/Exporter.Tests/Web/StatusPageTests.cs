@@ -84,7 +84,7 @@ public sealed partial class StatusPageTests
         Assert.Equal(Line, Assert.Single(report.FindTable("findings")!.Rows).Cells[^1].Text);
         Assert.Contains(
             $"<summary>{Line}</summary>",
-            Markup.FromTemplate(new IncidentsTemplate { Status = page, Last = null }).ToString(),
+            Markup.FromTemplate(new IncidentsTemplate { Status = page, Last = null }.Render).ToString(),
             StringComparison.Ordinal
         );
     }

@@ -1,7 +1,8 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 using RazorSlices;
 
-namespace ClustermgrExporter.Formatting;
+namespace ClustermgrExporter.Web.Html;
 
 /// <summary>The base of the Razor templates in Web/Templates. Line breaks and indentation in a template are dropped, so
 /// write a space where two words need one.</summary>
@@ -11,7 +12,7 @@ internal abstract partial class Template : RazorSlice
 
     private Language _language = Language.English;
 
-    public static implicit operator Markup(Template template) => Markup.FromTemplate(template);
+    public static implicit operator Markup(Template template) => Markup.FromTemplate(template.Render);
 
     public void Render(StringBuilder html, Language language)
     {
