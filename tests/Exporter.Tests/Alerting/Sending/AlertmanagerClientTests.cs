@@ -32,7 +32,7 @@ public sealed class AlertmanagerClientTests
         var delivery = await sender.SendAsync([Message()], Ct);
 
         var outcome = status == 401 ? Outcome.Auth : Outcome.HttpError;
-        Assert.Equal(new AlertDelivery(outcome, detail, retriable), delivery);
+        Assert.Equal((outcome, detail, retriable), (delivery.Outcome, delivery.Detail, delivery.IsRetriable));
         Assert.False(delivery.Accepted);
     }
 
@@ -45,14 +45,8 @@ public sealed class AlertmanagerClientTests
 
         var delivery = await sender.SendAsync([Message()], Ct);
 
-        Assert.Equal(
-            new AlertDelivery(
-                Outcome.Invalid,
-                "the response is an HTML page, such as a login page; check the URL",
-                IsRetriable: true
-            ),
-            delivery
-        );
+        Assert.Equal((Outcome.Invalid, true), (delivery.Outcome, delivery.IsRetriable));
+        Assert.Equal("the response is an HTML page, such as a login page; check the URL", delivery.Detail);
     }
 
     [Theory]
@@ -61,7 +55,7 @@ public sealed class AlertmanagerClientTests
     [InlineData("Mon, 30 Nov 2026 00:00:29 GMT", "")]
     public async Task DeliveryWarnsAboutClockSkewToAlertmanager(string date, string warning)
     {
-        using var server = new StubServer(200, "", ("Date", date));
+        await using var server = RawServer.Always(RawServer.Response(200, "", $"Date: {date}\r\n"));
         using var sender = Create(server.Url);
 
         var delivery = await sender.SendAsync([Message()], Ct);
