@@ -1,4 +1,3 @@
-using ClustermgrExporter.Scenarios;
 using ClustermgrExporter.Scenarios.Alerts;
 using ClustermgrExporter.Scenarios.Explored;
 

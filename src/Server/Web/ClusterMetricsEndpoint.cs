@@ -1,4 +1,4 @@
-using ClustermgrExporter.Metrics.Exposition;
+using ClustermgrExporter.Metrics;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Status.Verdicts;

@@ -1,4 +1,4 @@
-using ClustermgrExporter.Metrics.Exposition;
+using ClustermgrExporter.Metrics;
 using Microsoft.Net.Http.Headers;
 
 namespace ClustermgrExporter.Web;

@@ -16,11 +16,11 @@ public sealed class LayeringTests
         "History",
         "Polling",
         "Discovery",
-        "Metrics.Exposition",
+        "Metrics",
         "Metrics.Families",
         "Metrics.Classic",
         "Metrics.Telemetry",
-        "Metrics",
+        "Metrics.Exposition",
         "Alerting.Rules",
         "Alerting.Evaluation",
         "Alerting.Sending",
@@ -51,5 +51,8 @@ public sealed class LayeringTests
     }
 
     private static int FindLayer(string name) =>
-        Array.FindIndex(Layers, layer => name.StartsWith($"{layer}.", StringComparison.Ordinal));
+        Array.IndexOf(
+            Layers,
+            Layers.Where(layer => name.StartsWith($"{layer}.", StringComparison.Ordinal)).MaxBy(layer => layer.Length)
+        );
 }

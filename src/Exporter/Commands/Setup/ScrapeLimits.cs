@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Analysis.Incidents;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Metrics;
+using ClustermgrExporter.Metrics.Exposition;
 
 namespace ClustermgrExporter.Commands.Setup;
 

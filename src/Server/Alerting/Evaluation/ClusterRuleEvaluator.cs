@@ -2,7 +2,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
-using ClustermgrExporter.Metrics.Exposition;
+using ClustermgrExporter.Metrics;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;

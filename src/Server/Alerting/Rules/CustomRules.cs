@@ -1,8 +1,8 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules.Editing;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Metrics;
 using ClustermgrExporter.Metrics.Classic;
+using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Status.Verdicts;

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Status.Documents;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 

@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
-using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Status.Documents;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 

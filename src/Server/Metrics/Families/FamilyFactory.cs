@@ -1,6 +1,5 @@
 using Clustermgr.Analysis;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Metrics.Exposition;
 
 namespace ClustermgrExporter.Metrics.Families;
 

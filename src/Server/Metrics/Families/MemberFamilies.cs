@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Metrics.Exposition;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

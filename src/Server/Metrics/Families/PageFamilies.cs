@@ -3,7 +3,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
 using Clustermgr.Sources;
-using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Verdicts;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;

@@ -3,7 +3,6 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Client;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;
-using ClustermgrExporter.Metrics.Exposition;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

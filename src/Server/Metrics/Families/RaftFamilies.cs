@@ -1,6 +1,5 @@
 using Clustermgr.Analysis;
 using Clustermgr.Client;
-using ClustermgrExporter.Metrics.Exposition;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

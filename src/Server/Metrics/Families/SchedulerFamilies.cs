@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Sources.Scheduler;
-using ClustermgrExporter.Metrics.Exposition;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Sources;
-using ClustermgrExporter.Metrics.Exposition;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Client;
 using Clustermgr.Sources.Switches;
-using ClustermgrExporter.Metrics.Exposition;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

@@ -4,7 +4,6 @@ using Clustermgr.Analysis.Volumes;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
-using ClustermgrExporter.Metrics.Exposition;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

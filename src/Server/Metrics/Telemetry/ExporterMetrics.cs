@@ -1,5 +1,3 @@
-using ClustermgrExporter.Metrics.Exposition;
-
 namespace ClustermgrExporter.Metrics.Telemetry;
 
 /// <summary>Caches the exporter's own rendered metrics for one second, because reading /proc is a large part of the

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Client;
-using ClustermgrExporter.Metrics.Exposition;
 
 namespace ClustermgrExporter.Metrics.Telemetry;
 

@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
-using ClustermgrExporter.Metrics.Exposition;
 using Prometheus;
 using PrometheusGauge = Prometheus.Gauge;
 

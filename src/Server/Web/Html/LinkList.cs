@@ -1,6 +1,6 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Formatting;
-using ClustermgrExporter.Metrics.Exposition;
+using ClustermgrExporter.Metrics;
 
 namespace ClustermgrExporter.Web.Html;
 

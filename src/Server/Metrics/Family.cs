@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Metrics.Exposition;
+namespace ClustermgrExporter.Metrics;
 
 internal sealed class Family
 {

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Runtime.InteropServices;
 using ClustermgrExporter.Status.Verdicts;
 
-namespace ClustermgrExporter.Metrics.Exposition;
+namespace ClustermgrExporter.Metrics;
 
 /// <param name="labels">All labels, including "cluster", in a buffer that the observer may change.</param>
 internal delegate void SampleObserver(string metric, Span<KeyValuePair<string, string>> labels, double value);

@@ -1,9 +1,8 @@
 using Clustermgr.Analysis;
 using ClustermgrExporter.Metrics.Classic;
-using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Metrics.Families;
 
-namespace ClustermgrExporter.Metrics;
+namespace ClustermgrExporter.Metrics.Exposition;
 
 /// <summary>The metric families of a cluster, in output order. The exporter's own families are in Telemetry.</summary>
 internal static class Catalogue

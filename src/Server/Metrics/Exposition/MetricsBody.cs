@@ -1,8 +1,7 @@
-using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Metrics.Families;
 using ClustermgrExporter.Status.Verdicts;
 
-namespace ClustermgrExporter.Metrics;
+namespace ClustermgrExporter.Metrics.Exposition;
 
 /// <summary>The body of a /metrics response. Samples of all clusters are grouped by metric family, as the exposition
 /// formats require. The exporter's own metrics come last.</summary>

@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Metrics.Exposition;
+namespace ClustermgrExporter.Metrics;
 
 /// <param name="openMetrics">The OpenMetrics text, including the final "# EOF".</param>
 internal sealed class ExporterLines(byte[] text, byte[] openMetrics)

@@ -1,3 +1,3 @@
-namespace ClustermgrExporter.Metrics.Exposition;
+namespace ClustermgrExporter.Metrics;
 
 internal sealed record FamilyRenderer<T>(Family Family, Action<LineWriter, T> Write);

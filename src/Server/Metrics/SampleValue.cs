@@ -1,4 +1,4 @@
-namespace ClustermgrExporter.Metrics.Exposition;
+namespace ClustermgrExporter.Metrics;
 
 /// <summary>The value of a sample, which may be absent. Integers are not converted to double, so that a raft term above
 /// 2^53 is not rounded.</summary>
