@@ -13,22 +13,19 @@ if [ $# -eq 0 ]; then
   exit 2
 fi
 
-files=()
+declare -A filters # by project
 for name; do
-  mapfile -t found < <(git ls-files --cached --others --exclude-standard "tests/*/$name.cs")
-  if [ ${#found[@]} -eq 0 ]; then
+  projects=$(git grep --untracked -lE "^public sealed (partial )?class $name\b" 'tests/*.cs' | cut -d/ -f2 | sort -u)
+  if [ -z "$projects" ]; then
     echo "there is no test class $name" >&2
     exit 2
   fi
-  files+=("${found[@]}")
+  for project in $projects; do filters[$project]+=" -class *.$name"; done
 done
-for project in $(printf '%s\n' "${files[@]}" | cut -d/ -f2 | sort -u); do
-  filters=()
-  for file in "${files[@]}"; do
-    [[ $file != "tests/$project/"* ]] || filters+=(-class "*.$(basename "$file" .cs)")
-  done
+for project in "${!filters[@]}"; do
+  read -ra flags <<<"${filters[$project]}"
   check "build of $project" "${short_lived[@]}" dotnet build "tests/$project" -c Release -v quiet --nologo || finish
-  start "$project" run_tests "$project" "${filters[@]}"
+  start "$project" run_tests "$project" "${flags[@]}"
   count_tests "$project"
 done
 finish

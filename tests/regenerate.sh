@@ -6,16 +6,21 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
+generate() {
+  local rules
+  rules=$(cd alerts/source && awk -f generate.awk "$1")
+  printf '%s\n' "$rules" >"alerts/$2"
+}
+
 # The program embeds the rules files, so they come first.
-(
-  cd alerts/source
-  awk -f generate.awk classic.yaml >../clustermgr.rules.yaml
-  awk -f generate.awk compact.yaml >../clustermgr-compact.rules.yaml
-)
+generate classic.yaml clustermgr.rules.yaml
+generate compact.yaml clustermgr-compact.rules.yaml
 
 if [ $# -eq 0 ]; then
-  mapfile -t classes < <(git grep -lE '(GoldenFile|TimelineFile)\.AssertMatches|MistakeTable\.' 'tests/*Tests.cs' | xargs -n 1 basename -s .cs)
+  mapfile -t files < <(git grep --untracked -lE '(GoldenFile|TimelineFile)\.AssertMatches|MistakeTable\.' 'tests/*Tests.cs')
+  mapfile -t classes < <(grep -ohP '^public sealed (partial )?class \K\w+Tests' "${files[@]}")
   set -- "${classes[@]}"
 fi
+export CLUSTERMGR_TEST_PROGRAMS=required # a skipped test would leave its file outdated
 trap 'git --no-pager diff --stat' EXIT
 UPDATE_GOLDEN=1 TIER=sweeps tests/only.sh "$@"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need, builds, and runs one tier of the tests. tests/README.md says when to run which.
 #   tests/run-all.sh [quick | smoke | sweeps | explore [HOURS] | night [WORD] | release]
-# Without an argument, it runs what CI runs for each change. tests/tiers has a file with the steps of each tier.
+# Without an argument, it runs the tier ci. tests/tiers has a file with the steps of each tier.
 # The last line is "N passed, N failed, N skipped". The exit code is 0 only if tests ran and none failed.
 set -uo pipefail
 cd "$(dirname "$0")/.."

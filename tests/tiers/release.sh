@@ -1,4 +1,4 @@
-# Runs all that CI leaves out, except the night: packages, the Helm chart, all end-to-end tests with the native program,
+# The long checks: packages, the Helm chart, all end-to-end tests with the native program,
 # the sweeps, dashboards, faulty rules, promtool on incidents of every alert, and benchmarks.
 # shellcheck shell=bash
 

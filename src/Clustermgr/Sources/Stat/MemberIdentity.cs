@@ -6,7 +6,7 @@ public static class MemberIdentity
 {
     /// <summary>Returns the name of the member that really sent a response, or null if the polled member did. In doubt
     /// the response is accepted, even if two members respond as the same leader: a wrong guess would report a healthy
-    /// leader as down. The first response of either as a follower corrects this.</summary>
+    /// leader as down. The doubt ends when one of the two responds as a follower.</summary>
     public static string? ForwardedFrom(ClusterSnapshot snapshot, int index, StatReading reading)
     {
         var polled = snapshot.Members[index];
@@ -38,7 +38,7 @@ public static class MemberIdentity
         );
     }
 
-    /// <summary>Returns the leader's name if the polled member has forwarded a leader's response, or null.</summary>
+    /// <summary>Returns the leader's name or address if the polled member has forwarded its response, or null.</summary>
     private static string? FindLeaderBehind(ClusterSnapshot snapshot, MemberRecord polled, StatReading reading)
     {
         // If leader_host is a configured address, that decides.

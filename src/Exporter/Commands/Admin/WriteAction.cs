@@ -61,9 +61,9 @@ internal sealed class WriteAction
     }
 
     private Task<int> ChangeAsync(AdminSession session, CancellationToken ct) =>
-        AdminCommand.RunAsync(session, _loaded, _exporter, (view, stop) => ChangeAsync(session, view, stop), ct);
+        AdminCommand.RunAsync(session, _loaded, _exporter, (view, stop) => CheckAndSendAsync(session, view, stop), ct);
 
-    private async Task<int> ChangeAsync(AdminSession session, ClusterView view, CancellationToken ct)
+    private async Task<int> CheckAndSendAsync(AdminSession session, ClusterView view, CancellationToken ct)
     {
         _cluster = view.Cluster.Name;
         _operation = new AdminOperation(
