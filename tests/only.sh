@@ -15,7 +15,7 @@ fi
 
 declare -A filters # by project
 for name; do
-  projects=$(git grep --untracked -lE "^public sealed (partial )?class $name\b" 'tests/*.cs' | cut -d/ -f2 | sort -u)
+  projects=$(git grep --untracked -lE "^public (sealed )?(partial )?class $name\b" 'tests/*.cs' | cut -d/ -f2 | sort -u)
   if [ -z "$projects" ]; then
     echo "there is no test class $name" >&2
     exit 2

@@ -18,7 +18,7 @@ generate compact.yaml clustermgr-compact.rules.yaml
 
 if [ $# -eq 0 ]; then
   mapfile -t files < <(git grep --untracked -lE '(GoldenFile|TimelineFile)\.AssertMatches|MistakeTable\.' 'tests/*Tests.cs')
-  mapfile -t classes < <(grep -ohP '^public sealed (partial )?class \K\w+Tests' "${files[@]}")
+  mapfile -t classes < <(grep -ohP '^public (sealed )?(partial )?class \K\w+Tests' "${files[@]}")
   set -- "${classes[@]}"
 fi
 export CLUSTERMGR_TEST_PROGRAMS=required # a skipped test would leave its file outdated
