@@ -1,3 +1,4 @@
+using ClustermgrExporter.Scenarios;
 using ClustermgrExporter.Scenarios.Alerts;
 using ClustermgrExporter.Scenarios.Explored;
 
