@@ -17,6 +17,10 @@ public sealed class ProbeCollector(
     SteadyClock clock
 )
 {
+    /// <summary>If this many live blobnodes fail and none responds, a firewall probably drops the probes, and more of
+    /// them would only time out.</summary>
+    private const int FirewallEvidence = ProbeBudget.MaxShare / 2;
+
     /// <summary>The delay between a first failed probe and the retry that confirms the failure.</summary>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
@@ -67,21 +71,51 @@ public sealed class ProbeCollector(
         return true;
     }
 
+    /// <summary>Probes all hosts for a command. No host waits for the timeouts of another, while probes are left in the
+    /// budget.</summary>
     public async Task SweepAsync(CancellationToken ct)
     {
-        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short.
-        var hosts = GetProbed().OrderBy(host => host.ExpiredSince is null);
-        foreach (var batch in hosts.Chunk(ProbeBudget.MaxShare))
+        var latest = new ConcurrentDictionary<string, (HostRecord Host, ProbeHistory Probes)>();
+        var isReached = false;
+        try
         {
-            await ProbeTwiceAsync([.. batch], ct);
-            // If no live blobnode responds, a firewall probably drops the probes. More batches would only time out.
+            // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short.
+            await budget.RunAsync([.. GetProbed().OrderBy(host => host.ExpiredSince is null)], SweepHostAsync, ct);
+        }
+        finally
+        {
+            Apply(latest.Values);
+        }
+
+        async Task<bool> SweepHostAsync(HostRecord host)
+        {
             if (
-                !state.Snapshot.Hosts.All.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true })
-                && batch.Any(host => host is { IsBlobnode: true, ExpiredSince: null })
+                !isReached
+                && latest.Values.Count(probed => probed.Host is { IsBlobnode: true, ExpiredSince: null })
+                    >= FirewallEvidence
             )
             {
-                return;
+                return false;
             }
+            var probes = await AddProbeAsync(host);
+            if (probes.IsUndecided)
+            {
+                await clock.DelayAsync(RetryAfter, ct);
+                await AddProbeAsync(host with { Probes = probes });
+            }
+            return true;
+        }
+
+        async Task<ProbeHistory> AddProbeAsync(HostRecord host)
+        {
+            var result = await ProbeAsync(host, clock.Now, ct);
+            var probes = result is null ? ProbeHistory.None : state.Snapshot.AddProbe(host, result, clock.Now);
+            if (host.IsBlobnode && probes.HasAnswered)
+            {
+                isReached = true;
+            }
+            latest[host.Url] = (host, probes);
+            return probes;
         }
     }
 
