@@ -107,12 +107,16 @@ internal sealed class SilentDisks(HostAnalysis services)
     /// of a host expire together, so a count that has no room for all of them includes none.</summary>
     private long CountRest(string type, IdcReading idc)
     {
+        if (idc.Expired is not > 0)
+        {
+            return 0;
+        }
         var count = GetCount(type, idc.Idc);
         var recovered = count.Known.Count(disk =>
             !HasDeparted(disk.Key) && ExpiredCount.HasRecovered(services, disk.Key, disk.Value)
         );
         var offline = FindOffline(type, idc).ToList();
-        var rest = (idc.Expired ?? 0) - recovered - offline.Sum(host => host.Disks.Count(count.Known.ContainsKey));
+        var rest = idc.Expired.Value - recovered - offline.Sum(host => host.Disks.Count(count.Known.ContainsKey));
         foreach (var (_, disks) in offline.Where(found => !count.Predates(found.Host)))
         {
             var unknown = disks.Count(disk => !count.Known.ContainsKey(disk));
