@@ -27,10 +27,39 @@ internal static class VersusBenchmark
         return await CompareAsync("members refuse connections", config, membersUp: 0, ct);
     }
 
+    /// <summary>The program that starts first also polls first, which changes its cost. So both orders are run.</summary>
     private static async Task<bool> CompareAsync(string title, string config, int membersUp, CancellationToken ct)
     {
-        await using var first = await PublishedExporter.StartAsync(PublishedExporter.Programs[0], config, ct);
-        await using var second = await PublishedExporter.StartAsync(PublishedExporter.Programs[1], config, ct);
+        var (own, other) = (PublishedExporter.Programs[0], PublishedExporter.Programs[1]);
+        if (
+            await MeasureAsync(own, other, config, membersUp, ct) is not [var ownFirst, var otherSecond]
+            || await MeasureAsync(other, own, config, membersUp, ct) is not [var otherFirst, var ownSecond]
+        )
+        {
+            return false;
+        }
+        var (ownMean, otherMean) = (Cost.Mean(ownFirst, ownSecond), Cost.Mean(otherFirst, otherSecond));
+        Report.Line(
+            $"{title}: {ownMean.Cores:P1} of a core, the other {otherMean.Cores:P1}: ratio {ownMean.Cores / otherMean.Cores:0.00}"
+        );
+        Report.Line(
+            $"ratio when started first: {ownFirst.Cores / otherSecond.Cores:0.00}, second: {ownSecond.Cores / otherFirst.Cores:0.00}"
+        );
+        Report.Line($"{Report.Mib(ownMean.ResidentKib)}, the other {Report.Mib(otherMean.ResidentKib)}");
+        return true;
+    }
+
+    /// <summary>Returns the cost of each program in the order of their starts; null if the measurement is invalid.</summary>
+    private static async Task<Cost[]?> MeasureAsync(
+        string firstProgram,
+        string secondProgram,
+        string config,
+        int membersUp,
+        CancellationToken ct
+    )
+    {
+        await using var first = await PublishedExporter.StartAsync(firstProgram, config, ct);
+        await using var second = await PublishedExporter.StartAsync(secondProgram, config, ct);
         PublishedExporter[] both = [first, second];
         await ScrapeAsync(both, times: 8, ct); // warm-up: every kind of poll has run
         var before = both.Select(exporter => exporter.Sample().Cpu).ToList();
@@ -49,12 +78,10 @@ internal static class VersusBenchmark
         {
             if (!await FleetProcesses.CheckAsync(exporter, membersUp, ct))
             {
-                return false;
+                return null;
             }
         }
-        Report.Line($"{title}: {cores[0]:P1} of a core, the other {cores[1]:P1}: ratio {cores[0] / cores[1]:0.00}");
-        Report.Line($"{Report.Mib(resident[0])}, the other {Report.Mib(resident[1])}");
-        return true;
+        return [.. cores.Zip(resident, (cpu, kib) => new Cost(cpu, kib))];
     }
 
     private static async Task ScrapeAsync(PublishedExporter[] exporters, int times, CancellationToken ct)
@@ -66,5 +93,11 @@ internal static class VersusBenchmark
                 exporters.Select(exporter => exporter.ScrapeAsync(PrometheusHeaders.Accept, "gzip", ct))
             );
         }
+    }
+
+    private sealed record Cost(double Cores, long ResidentKib)
+    {
+        public static Cost Mean(Cost one, Cost other) =>
+            new((one.Cores + other.Cores) / 2, (one.ResidentKib + other.ResidentKib) / 2);
     }
 }
