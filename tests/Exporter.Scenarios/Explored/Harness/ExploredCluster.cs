@@ -125,7 +125,8 @@ internal sealed class ExploredCluster : IDisposable
                 member.Process == Process.Stopped,
                 member is { Listening: true, Hung: false },
                 member is { Listening: true, Listed: true, Hung: false, ReadOnly: false, IsolatedAt: null }
-                    && member.Faults == MemberFaults.None
+                    && member.Faults == MemberFaults.None,
+                (long?)member.Space["space_stat"]?["total_space"] is not 0
             ))
         );
 

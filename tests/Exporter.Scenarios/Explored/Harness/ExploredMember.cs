@@ -2,4 +2,5 @@ namespace ClustermgrExporter.Scenarios.Explored;
 
 /// <param name="Answers">Whether the member serves HTTP. A member that starts without a quorum does not.</param>
 /// <param name="Works">Whether the member is fully healthy.</param>
-internal sealed record ExploredMember(ulong Id, string Name, bool IsStopped, bool Answers, bool Works);
+/// <param name="HasCounted">False while a member that has started empty reports no space.</param>
+internal sealed record ExploredMember(ulong Id, string Name, bool IsStopped, bool Answers, bool Works, bool HasCounted);
