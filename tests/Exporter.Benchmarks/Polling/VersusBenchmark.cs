@@ -27,7 +27,7 @@ internal static class VersusBenchmark
         return await CompareAsync("members refuse connections", config, membersUp: 0, ct);
     }
 
-    /// <summary>The program that starts first also polls first, which changes its cost. So both orders are run.</summary>
+    /// <summary>The first program to start also polls first, which may change its cost. So run both orders.</summary>
     private static async Task<bool> CompareAsync(string title, string config, int membersUp, CancellationToken ct)
     {
         var (own, other) = (PublishedExporter.Programs[0], PublishedExporter.Programs[1]);
@@ -49,7 +49,7 @@ internal static class VersusBenchmark
         return true;
     }
 
-    /// <summary>Returns the cost of each program in the order of their starts; null if the measurement is invalid.</summary>
+    /// <summary>Returns the costs in the order of the starts; null if the measurement is invalid.</summary>
     private static async Task<Cost[]?> MeasureAsync(
         string firstProgram,
         string secondProgram,

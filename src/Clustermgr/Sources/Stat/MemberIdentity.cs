@@ -38,7 +38,7 @@ public static class MemberIdentity
         );
     }
 
-    /// <summary>Returns the leader's name or address if the polled member has forwarded its response, or null.</summary>
+    /// <summary>Returns the leader's name or address if the polled member forwarded its response, or null.</summary>
     private static string? FindLeaderBehind(ClusterSnapshot snapshot, MemberRecord polled, StatReading reading)
     {
         // If leader_host is a configured address, that decides.

@@ -141,7 +141,14 @@ internal static partial class CustomRules
         var own = read.ConvertAll(entry => entry.Rule);
         List<Rule> added = tickets is null
             ? []
-            : [.. CompactRules.SelectTickets(profileTickets ?? CompactRules.ParseTickets(CompactRules.ReadTickets()), own, tickets.Severity)];
+            :
+            [
+                .. CompactRules.SelectTickets(
+                    profileTickets ?? CompactRules.ParseTickets(CompactRules.ReadTickets()),
+                    own,
+                    tickets.Severity
+                ),
+            ];
         var rules = new AlertRules([.. own, .. added])
         {
             Profile =

@@ -110,7 +110,7 @@ internal sealed partial class NumberJudge(MeasuredRun run)
             : null;
     }
 
-    /// <summary>clustermgr's count of expired disks names no disk, so a disk that has recovered may stay in it until the
+    /// <summary>clustermgr's count of expired disks names no disk, so a recovered disk may stay in it until the
     /// next count. See "expired heartbeats" in docs/limits.md.</summary>
     private bool IsOldCountOfSilentDisks(KeyValuePair<(string Name, string Labels), double> shown, int now, int lag) =>
         shown.Key.Name == "disks"

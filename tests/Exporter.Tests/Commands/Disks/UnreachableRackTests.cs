@@ -7,7 +7,7 @@ public sealed class UnreachableRackTests : IDisposable
 
     private readonly AdminCliFixture _cli = new(new() { BlobnodesPerIdc = HostsPerIdc, DisksPerBlobnode = 1 });
 
-    /// <summary>The hosts of a rack need not be neighbors in any list, and their heartbeats last another minute.</summary>
+    /// <summary>The hosts of a rack are not neighbors in a list, and their heartbeats have not expired yet.</summary>
     private static IEnumerable<string> Rack => Enumerable.Range(1, 20).Select(host => $"10.1.1.{5 * host}");
 
     public void Dispose() => _cli.Dispose();
