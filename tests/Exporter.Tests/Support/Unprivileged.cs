@@ -7,7 +7,7 @@ internal static class Unprivileged
 {
     private const uint CapabilityVersion3 = 0x20080522;
 
-    /// <summary>Linux keeps capabilities for each thread, so a new thread gives them up and runs the function.</summary>
+    /// <summary>Linux keeps capabilities for each thread, so the function gets a thread without them.</summary>
     public static Task<T> RunAsync<T>(Func<T> function) =>
         Task.Factory.StartNew(
             () =>
