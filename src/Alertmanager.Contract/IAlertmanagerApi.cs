@@ -1,6 +1,6 @@
 using Refit;
 
-namespace ClustermgrExporter.AlertSending;
+namespace ClustermgrExporter.Alerting.Sending;
 
 internal interface IAlertmanagerApi
 {

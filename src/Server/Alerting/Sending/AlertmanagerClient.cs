@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Formatting;
-using ClustermgrExporter.AlertSending;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Alerting.Sending;
