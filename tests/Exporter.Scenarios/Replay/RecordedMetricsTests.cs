@@ -56,7 +56,10 @@ public sealed class RecordedMetricsTests
             before = lines;
         }
         changes.Append("logged\n").AppendJoin('\n', replayed.LogLines.Select(line => line.Line)).Append('\n');
-        GoldenFile.AssertMatches($"tests/Exporter.Scenarios/Golden/Replay/{recording}.txt", changes.ToString());
+        GoldenFile.AssertMatches(
+            $"tests/Exporter.Scenarios/Golden/Replay/{recording}.txt",
+            GoldenSwitches.Limit($"{changes}")
+        );
     }
 
     private static List<string> Lines(Page page) =>

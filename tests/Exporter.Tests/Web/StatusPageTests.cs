@@ -207,6 +207,7 @@ public sealed partial class StatusPageTests
             return cluster;
         });
         site.Polled.Run(300);
+        GoldenSwitches.Limit(site.Polled.Registry.Clusters.Single().Publication);
         AssertGolden("detail", await site.TextAsync("/"));
 
         await using var list = await StatusSite.StartAsync("prod", Hostile);
@@ -618,7 +619,7 @@ public sealed partial class StatusPageTests
     private static void AssertGolden(string name, string page) =>
         GoldenFile.AssertMatches(
             $"tests/Exporter.Tests/Golden/page/{name}.html",
-            Regex.Replace(GoldenSwitches.LimitHtml(MainOf(page)), "</(div|p|tr|li|main)>", "$0\n"),
+            Regex.Replace(MainOf(page), "</(div|p|tr|li|main)>", "$0\n"),
             html => Regex.Replace(Regex.Replace(html, @"\s+", " "), $" ?(</?({Blocks})\\b[^>]*>) ?", "$1")
         );
 

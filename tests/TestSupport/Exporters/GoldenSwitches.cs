@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Limits the golden outputs of status and of the page to a fixed list of switches, so that a new task key
-/// does not change them.</summary>
+/// <summary>Limits the golden outputs of status, the page and the replays to a fixed list of switches, so that a new
+/// task key does not change them.</summary>
 internal static class GoldenSwitches
 {
     private static readonly string[] Keys =
@@ -19,15 +19,25 @@ internal static class GoldenSwitches
         "vol_inspect",
     ];
 
-    public static StatusReport Limit(StatusReport report)
-    {
-        var snapshot = report.Analysis.Snapshot;
-        snapshot = snapshot with { Switches = snapshot.Switches.RemoveAll(entry => !Keys.Contains(entry.Key)) };
-        return report with { Status = report.Status with { Analysis = new(snapshot, report.Analysis.Memory) } };
-    }
+    public static StatusReport Limit(StatusReport report) =>
+        report with
+        {
+            Status = report.Status with { Analysis = Limit(report.Analysis) },
+        };
 
-    public static string LimitHtml(string page) =>
+    /// <summary>The limit lasts until the next poll.</summary>
+    public static void Limit(ClusterPublication publication) =>
+        publication.Publish(publication.Analysis, Limit(publication.Analysis));
+
+    /// <summary>Removes the lines that name another key.</summary>
+    public static string Limit(string text) =>
         TaskSwitches
             .Keys.Except(Keys)
-            .Aggregate(page, (html, key) => Regex.Replace(html, $"<tr[^>]* data-key=\"{key}\">.*?</tr>", ""));
+            .Aggregate(text, (rest, key) => Regex.Replace(rest, $@"(?m)^.*\b{key}\b.*\n", ""));
+
+    private static ClusterAnalysis Limit(ClusterAnalysis analysis)
+    {
+        var switches = analysis.Snapshot.Switches.RemoveAll(entry => !Keys.Contains(entry.Key));
+        return new(analysis.Snapshot with { Switches = switches }, analysis.Memory);
+    }
 }
