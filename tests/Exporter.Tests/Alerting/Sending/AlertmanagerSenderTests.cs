@@ -245,9 +245,12 @@ public sealed class AlertmanagerSenderTests
         IPAddress[] addresses = [IPAddress.Loopback, second];
         await using var sender = CreateSender(first.Port, () => addresses);
         Evaluate(sender, Message("a"));
-        await Wait.UntilAsync(() => late.Count == 1 && _bodies.Count == 1);
+        await Wait.UntilAsync(() => late.Count == 1 && _bodies.Count == 1 && sender.Idle.IsCompleted);
         addresses = [IPAddress.Loopback];
-        await EvaluateUntilAsync(sender, () => _bodies.Count == 2);
+        Send(sender, [Message("a")]);
+        await sender.WaitUntilIdleAsync(Ct);
+        await EvaluateUntilAsync(sender, () => _bodies.Count == 2 && sender.Idle.IsCompleted);
+        Assert.Single(late);
         addresses = [IPAddress.Loopback, second];
         _now += 60;
         await EvaluateUntilAsync(sender, () => late.Count == 2);
