@@ -90,10 +90,8 @@ public sealed class DiskNumbersTests : SimulatedPolling
         Assert.Equal((0, 1), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
     }
 
-    [Theory]
-    [InlineData(10, 0)]
-    [InlineData(0, 3)] // the count is first seen after the host's return, so it may be about other disks
-    public void ARecoveredHostIsSubtractedOnlyIfItsDisksWereCertainlyCounted(int secondsUntilReturn, int silent)
+    [Theory, InlineData(10), InlineData(0)]
+    public void ARecoveredHostThatWasCountedIsSubtracted(int secondsUntilReturn)
     {
         var timings = new Timings { ServiceExpiry = TimeSpan.FromSeconds(120) };
         Start(Release with { RefreshInterval = TimeSpan.FromDays(1), Timings = timings });
@@ -104,8 +102,9 @@ public sealed class DiskNumbersTests : SimulatedPolling
         Play("host 1 on", 60);
 
         Assert.Empty(Analysis.Snapshot.Services.GetReturnedBlobnodes(Analysis.Snapshot.At));
-        Assert.Equal((3, silent), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
-        Assert.Equal(silent == 0, Risk.UnknownReason is null && Analysis.Incidents.IsEmpty);
+        Assert.Equal((3, 0), (FirstIdc.Expired, Analysis.Storage.CountExpired("blobnode", FirstIdc)));
+        Assert.Null(Risk.UnknownReason);
+        Assert.Empty(Analysis.Incidents);
     }
 
     [Fact]

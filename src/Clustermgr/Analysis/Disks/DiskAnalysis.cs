@@ -16,9 +16,6 @@ public sealed class DiskAnalysis
 {
     private static readonly TimeSpan HangRetention = TimeSpan.FromMinutes(2);
 
-    /// <summary>A heartbeat expires after an outage of 30 to 60 s, of which the probes miss a part.</summary>
-    private static readonly TimeSpan MayExpireAfter = TimeSpan.FromSeconds(20);
-
     // These visit every disk or host, and most analyses are replaced before anything reads them.
     private readonly Lazy<DiskHealths> _health;
     private readonly Lazy<DiskMap> _map;
@@ -31,9 +28,6 @@ public sealed class DiskAnalysis
     public DiskAnalysis(MemberAnalysis raft, HostAnalysis services)
     {
         (Raft, Services) = (raft, services);
-        _silent = new(() => new(services));
-        _statistics = new(() => new DiskCounts(Snapshot, _silent.Value).Update(Snapshot.RecentStatistics));
-        _leaderStat = new(() => new DiskCounts(Snapshot, _silent.Value).Update(raft.Leader?.Reading));
         ReturnedBlobnodes =
         [
             .. Snapshot
@@ -44,6 +38,9 @@ public sealed class DiskAnalysis
                 ? []
                 : services.Hosts.Get(Liveness.Running).Select(host => host.Url),
         ];
+        _silent = new(() => new(services, ReturnedBlobnodes));
+        _statistics = new(() => new DiskCounts(Snapshot, _silent.Value).Update(Snapshot.RecentStatistics));
+        _leaderStat = new(() => new DiskCounts(Snapshot, _silent.Value).Update(raft.Leader?.Reading));
         _health = new(() => new(Snapshot));
         _map = new(() => new(this));
         _failingShards = new(() => Disks.FailingShards.Find(this));
@@ -148,7 +145,7 @@ public sealed class DiskAnalysis
     private IEnumerable<string> FindRestartedBlobnodes() =>
         from series in Memory.Outages.Values
         where series.Process.Service == ServiceRecord.Blobnode
-        where (series.UpAt ?? Snapshot.At) - series.DownAt >= MayExpireAfter
+        where (series.UpAt ?? Snapshot.At) - series.DownAt >= ExpiredCount.MayExpireAfter
         where Services.Hosts.Find(series.Process.Address)?.Probes.Verdict == ProbeOutcome.Answers
         where Snapshot.At - (series.UpAt ?? series.DownAt) < Thresholds.StatisticsRefreshDelay
         select series.Process.Address;

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 
@@ -10,6 +11,9 @@ namespace Clustermgr.Analysis.Disks;
 /// service: any other correction could hide a disk that is still expired.</summary>
 public sealed record ExpiredCount
 {
+    /// <summary>A heartbeat expires after an outage of 30 to 60 s, of which the probes miss a part.</summary>
+    internal static readonly TimeSpan MayExpireAfter = TimeSpan.FromSeconds(20);
+
     internal static readonly ExpiredCount None = new();
 
     /// <summary>A disk expires within a minute of its host's failure, and the probes miss the first seconds.</summary>
@@ -17,47 +21,62 @@ public sealed record ExpiredCount
 
     private long Disks { get; init; }
 
-    /// <summary>When the count changed; null if it dates from before the first poll.</summary>
-    private DateTimeOffset? ChangedAt { get; init; }
+    /// <summary>When the exporter first saw this number.</summary>
+    private DateTimeOffset SeenAt { get; init; }
+
+    /// <summary>The same time, if one leader has changed its number. Null at the first poll and with a new leader,
+    /// whose count can be five minutes old.</summary>
+    private DateTimeOffset? CountedAt { get; init; }
 
     /// <summary>The host of each disk that the count is known to include, by disk id.</summary>
     internal ImmutableDictionary<ulong, string> Known { get; private init; } = [];
 
     /// <summary>The expired disks that no failed or recovered host accounts for, as of the last round.</summary>
-    internal long Unexplained { get; init; }
+    internal long Unexplained { get; private init; }
+
+    private DateTimeOffset UnexplainedSince { get; init; }
 
     /// <summary>The unexplained disks of the previous leader. The new leader's count can be older, or date from its
     /// start, when no disk had expired yet.</summary>
-    private long Inherited { get; init; }
+    private (long Disks, DateTimeOffset Until) Inherited { get; init; }
 
     /// <summary>Whether there is nothing to remember.</summary>
     internal bool IsEmpty => Disks == 0 && Unexplained == 0;
 
-    internal ExpiredCount Advance(HostAnalysis services, string type, IdcReading idc)
+    /// <param name="returned">The URLs of the blobnodes that have recovered in the last minutes.</param>
+    internal ExpiredCount Advance(HostAnalysis services, IEnumerable<string> returned, string type, IdcReading idc)
     {
         var (snapshot, disks) = (services.Snapshot, idc.Expired ?? 0);
-        var previousTerm = services.Raft.Memory.StatisticsTerm;
+        var isSameLeader = services.Raft.Memory.StatisticsTerm == snapshot.LastStatistics?.Raft.Term;
         var next =
             disks == Disks
                 ? this
-                : new()
+                : this with
                 {
                     Disks = disks,
-                    ChangedAt = previousTerm is null ? null : snapshot.At,
-                    Unexplained = Unexplained,
-                    Inherited = previousTerm == snapshot.LastStatistics?.Raft.Term ? 0 : Unexplained,
+                    SeenAt = snapshot.At,
+                    CountedAt = isSameLeader ? snapshot.At : null,
+                    Known = [],
+                    Inherited = isSameLeader ? default : (Unexplained, FindEndOfInheritance(snapshot.At)),
                 };
-        return disks > 0 && type == ServiceRecord.Blobnode ? next.Identify(services, idc.Idc) : next;
+        return disks > 0 && type == ServiceRecord.Blobnode ? next.Identify(services, returned, idc.Idc) : next;
     }
 
+    internal ExpiredCount WithUnexplained(long disks, DateTimeOffset now) =>
+        this with
+        {
+            Unexplained = disks,
+            UnexplainedSince = Unexplained > 0 ? UnexplainedSince : now,
+        };
+
     /// <summary>The unexplained disks that a change of the leader must not take away.</summary>
-    internal long GetMinimum(DateTimeOffset now) => now - ChangedAt < Thresholds.StatisticsRefreshDelay ? Inherited : 0;
+    internal long GetMinimum(DateTimeOffset now) => now < Inherited.Until ? Inherited.Disks : 0;
 
     /// <summary>Whether the leader has certainly counted after the given time.</summary>
-    internal bool IsNewerThan(DateTimeOffset time) => ChangedAt > time;
+    internal bool IsNewerThan(DateTimeOffset time) => CountedAt > time;
 
     /// <summary>Whether the host failed so long after the count that the count cannot include its disks.</summary>
-    internal bool Predates(HostState host) => host.Probes.FailingSince - ChangedAt > ExpiresAfter;
+    internal bool Predates(HostState host) => host.Probes.FailingSince - SeenAt > ExpiresAfter;
 
     /// <summary>Whether a known disk sends heartbeats again. Once the leader must have recounted, a count that has
     /// not fallen is about other disks.</summary>
@@ -71,29 +90,67 @@ public sealed record ExpiredCount
             || services.Snapshot.Services.GetReturnedBlobnodes(services.Snapshot.At).Contains(url)
         );
 
-    private ExpiredCount Identify(HostAnalysis services, string idc)
+    /// <summary>Disks that no second count has confirmed may have recovered long ago. A new leader must not keep them
+    /// longer than the previous one would have, or they would page.</summary>
+    private DateTimeOffset FindEndOfInheritance(DateTimeOffset now) =>
+        (now - UnexplainedSince < Thresholds.StatisticsRefreshDelay ? UnexplainedSince : now)
+        + Thresholds.StatisticsRefreshDelay;
+
+    /// <summary>Adds the disks that had certainly expired when the leader counted. Then adds those of each host whose
+    /// outage may have been counted, but never in place of disks that were unexplained before.</summary>
+    private ExpiredCount Identify(HostAnalysis services, IEnumerable<string> returned, string idc)
     {
         var (snapshot, hosts) = (services.Snapshot, services.Hosts);
         var known = Known.RemoveRange(
             Known.Where(disk => !MayBeCounted(disk.Key, disk.Value)).Select(disk => disk.Key)
         );
-        var isRecent = snapshot.At - ChangedAt < Thresholds.StatisticsRefreshDelay;
-        var countedAt = isRecent ? ChangedAt : snapshot.At - Thresholds.StatisticsRefreshDelay;
-        foreach (var host in hosts.Unhealthy.Where(host => host.IsBlobnode && host.Idc == idc))
+        var isRecent = snapshot.At - CountedAt < Thresholds.StatisticsRefreshDelay;
+        var countedAfter = isRecent ? CountedAt!.Value : snapshot.At - Thresholds.StatisticsRefreshDelay;
+        var unhealthy = hosts.Unhealthy.Where(host => host.IsBlobnode && host.Idc == idc).ToList();
+        foreach (var host in unhealthy)
         {
             var expired =
-                host.Liveness.IsUnavailable && HadExpired(host, countedAt)
-                    ? snapshot.HostChunks?.GetDisks(host.Url) ?? []
-                : ChangedAt == snapshot.At || !isRecent ? host.LostDisks
+                host.Liveness.IsUnavailable && HadExpired(host, countedAfter, ExpiresAfter) ? GetDisks(host.Url)
+                : SeenAt == snapshot.At || !isRecent ? host.LostDisks
                 : [];
-            var more = known.SetItems(
-                from disk in expired
-                where !disk.IsReadonly && !snapshot.Disks.HasLeftService(disk.Id)
-                select KeyValuePair.Create(disk.Id, host.Url)
-            );
-            known = more.Count <= Disks ? more : known;
+            Add(host.Url, expired.Where(IsAvailable).Select(disk => disk.Id), room: Disks);
+        }
+        foreach (var url in FindFailed().Concat(returned).Where(MayHaveBeenDown))
+        {
+            Add(url, GetDisks(url).Where(IsAvailable).Select(disk => disk.Id), room: Disks - Unexplained);
+        }
+        foreach (var (disk, _, _) in FindFailed().SelectMany(url => snapshot.Disks.ByHost[url]))
+        {
+            Add(disk.Host, [disk.Id], room: Disks - Unexplained);
         }
         return this with { Known = known };
+
+        // All disks of a host expire together, so a count that has no room for all of them includes none.
+        void Add(string url, IEnumerable<ulong> disks, long room)
+        {
+            var more = known.SetItems(disks.Select(disk => KeyValuePair.Create(disk, url)));
+            known = more.Count <= room ? more : known;
+        }
+
+        IEnumerable<string> FindFailed() =>
+            from host in unhealthy
+            where host.Liveness.IsUnavailable && HadExpired(host, snapshot.At, MayExpireAfter)
+            orderby host.Probes.FailingSince ?? host.ExpiredSince
+            select host.Url;
+
+        // A blobnode that is back needs some seconds for its first heartbeat. Only probes see an outage begin.
+        bool MayHaveBeenDown(string url)
+        {
+            var outage = services.Raft.Memory.Outages.GetValueOrDefault(new(ServiceRecord.Blobnode, url));
+            return hosts.Find(url) is { } host
+                && host.Idc == idc
+                && !(outage?.UpAt < countedAfter - ExpiresAfter)
+                && !(isRecent && host.Probes.HasAnswered && outage?.DownAt > CountedAt + MayExpireAfter);
+        }
+
+        ImmutableArray<DiskChunks> GetDisks(string url) => snapshot.HostChunks?.GetDisks(url) ?? [];
+
+        bool IsAvailable(DiskChunks disk) => !disk.IsReadonly && !snapshot.Disks.HasLeftService(disk.Id);
 
         bool MayBeCounted(ulong disk, string url) =>
             hosts.Find(url) is { Liveness: not Liveness.Healthy }
@@ -102,8 +159,7 @@ public sealed record ExpiredCount
     }
 
     /// <summary>A host that was never seen live may have failed at any time before the first poll.</summary>
-    private static bool HadExpired(HostState host, DateTimeOffset? at) =>
+    private static bool HadExpired(HostState host, DateTimeOffset at, TimeSpan after) =>
         !host.WasLive
-        || (host.Probes is { HasAnswered: true, FailingSince: { } since } ? since + ExpiresAfter : host.ExpiredSince)
-            <= at;
+        || (host.Probes is { HasAnswered: true, FailingSince: { } since } ? since + after : host.ExpiredSince) <= at;
 }

@@ -8,7 +8,8 @@ namespace Clustermgr.Analysis.Disks;
 
 /// <summary>Counts the disks that send no heartbeat: those that the exporter finds on failed hosts, and those that
 /// only clustermgr's count reveals.</summary>
-internal sealed class SilentDisks(HostAnalysis services)
+/// <param name="returned">The URLs of the blobnodes that have recovered in the last minutes.</param>
+internal sealed class SilentDisks(HostAnalysis services, IEnumerable<string> returned)
 {
     private readonly Dictionary<(string Type, string Idc), ExpiredCount> _counts = DiskFacts
         .Idcs(services.Snapshot.LastStatistics)
@@ -17,7 +18,7 @@ internal sealed class SilentDisks(HostAnalysis services)
                 (row.Type, row.Idc.Idc),
                 services
                     .Raft.Memory.ExpiredDisks.GetValueOrDefault((row.Type, row.Idc.Idc), ExpiredCount.None)
-                    .Advance(services, row.Type, row.Idc)
+                    .Advance(services, returned, row.Type, row.Idc)
             )
         )
         .Where(count => !count.Value.IsEmpty)
@@ -60,10 +61,7 @@ internal sealed class SilentDisks(HostAnalysis services)
         {
             counts = counts.SetItem(
                 (type, idc.Idc),
-                GetCount(type, idc.Idc) with
-                {
-                    Unexplained = CountUnexplained(type, idc),
-                }
+                GetCount(type, idc.Idc).WithUnexplained(CountUnexplained(type, idc), Snapshot.At)
             );
         }
         return counts;

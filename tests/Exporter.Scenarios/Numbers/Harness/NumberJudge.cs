@@ -104,19 +104,10 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         }
         Compared.Add(series.Name);
         var values = recent.ConvertAll(second => second.True[shown.Key]);
-        var isTooHigh = shown.Value > values.Max() && !IsOldCountOfSilentDisks(shown, now, series.Lag);
-        return shown.Value < values.Min() || isTooHigh
+        return shown.Value < values.Min() || shown.Value > values.Max()
             ? $"{shown.Key} is {shown.Value}, and was truly {values.Min()} to {values.Max()}"
             : null;
     }
-
-    /// <summary>clustermgr's count of expired disks names no disk, so a recovered disk may stay in it until the
-    /// next count. See "expired heartbeats" in docs/limits.md.</summary>
-    private bool IsOldCountOfSilentDisks(KeyValuePair<(string Name, string Labels), double> shown, int now, int lag) =>
-        shown.Key.Name == "disks"
-        && shown.Key.Labels.EndsWith("silent", StringComparison.Ordinal)
-        && run.Seconds[Math.Max(0, now - lag - (int)Thresholds.StatisticsRefreshDelay.TotalSeconds)..now]
-            .Exists(second => second.True.GetValueOrDefault(shown.Key) >= shown.Value);
 
     private string? CheckShare(string where, Kind kind, double? shown, int now)
     {
