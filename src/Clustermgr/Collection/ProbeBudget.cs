@@ -48,16 +48,22 @@ public sealed class ProbeBudget
         {
             while (Interlocked.Increment(ref next) is var index && index < hosts.Count)
             {
-                await _running.Writer.WriteAsync(true, ct);
-                try
-                {
-                    results[index] = await probe(hosts[index]);
-                }
-                finally
-                {
-                    _running.Reader.TryRead(out _);
-                }
+                results[index] = await RunOneAsync(() => probe(hosts[index]), ct);
             }
+        }
+    }
+
+    /// <summary>Runs one probe as soon as a concurrency slot is free.</summary>
+    public async Task<TResult> RunOneAsync<TResult>(Func<Task<TResult>> probe, CancellationToken ct)
+    {
+        await _running.Writer.WriteAsync(true, ct);
+        try
+        {
+            return await probe();
+        }
+        finally
+        {
+            _running.Reader.TryRead(out _);
         }
     }
 }

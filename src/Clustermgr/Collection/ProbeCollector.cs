@@ -17,12 +17,8 @@ public sealed class ProbeCollector(
     SteadyClock clock
 )
 {
-    /// <summary>If this many live blobnodes fail and none responds, a firewall probably drops the probes, and more of
-    /// them would only time out.</summary>
-    private const int FirewallEvidence = ProbeBudget.MaxShare / 2;
-
     /// <summary>The delay between a first failed probe and the retry that confirms the failure.</summary>
-    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+    internal static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
     /// <summary>A probe may run this much early, so that timer jitter does not postpone it by a whole round.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(0.5);
@@ -71,52 +67,23 @@ public sealed class ProbeCollector(
         return true;
     }
 
-    /// <summary>Probes all hosts for a command. No host waits for the timeouts of another, while probes are left in the
-    /// budget.</summary>
+    /// <summary>Probes all hosts for a command. The results before a cancellation count too.</summary>
     public async Task SweepAsync(CancellationToken ct)
     {
-        var latest = new ConcurrentDictionary<string, (HostRecord Host, ProbeHistory Probes)>();
-        var isReached = false;
+        var sweep = new HostSweep(AddProbeAsync, budget, clock, ct);
         try
         {
-            // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short.
-            await budget.RunAsync([.. GetProbed().OrderBy(host => host.ExpiredSince is null)], SweepHostAsync, ct);
+            await sweep.RunAsync(GetProbed());
         }
         finally
         {
-            Apply(latest.Values);
+            Apply(sweep.Results);
         }
 
-        async Task<bool> SweepHostAsync(HostRecord host)
-        {
-            if (
-                !isReached
-                && latest.Values.Count(probed => probed.Host is { IsBlobnode: true, ExpiredSince: null })
-                    >= FirewallEvidence
-            )
-            {
-                return false;
-            }
-            var probes = await AddProbeAsync(host);
-            if (probes.IsUndecided)
-            {
-                await clock.DelayAsync(RetryAfter, ct);
-                await AddProbeAsync(host with { Probes = probes });
-            }
-            return true;
-        }
-
-        async Task<ProbeHistory> AddProbeAsync(HostRecord host)
-        {
-            var result = await ProbeAsync(host, clock.Now, ct);
-            var probes = result is null ? ProbeHistory.None : state.Snapshot.AddProbe(host, result, clock.Now);
-            if (host.IsBlobnode && probes.HasAnswered)
-            {
-                isReached = true;
-            }
-            latest[host.Url] = (host, probes);
-            return probes;
-        }
+        async Task<ProbeHistory> AddProbeAsync(HostRecord host) =>
+            await ProbeAsync(host, clock.Now, ct) is { } result
+                ? state.Snapshot.AddProbe(host, result, clock.Now)
+                : ProbeHistory.None;
     }
 
     /// <summary>Postpones the probe of a scheduler that has just served /stats, unless its last probes

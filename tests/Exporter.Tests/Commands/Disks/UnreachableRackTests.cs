@@ -15,7 +15,7 @@ public sealed class UnreachableRackTests : IDisposable
     [Fact]
     public void DiskShowTakesTwoTimeouts()
     {
-        _cli.Network = cluster => Drop(cluster, Rack);
+        _cli.Network = cluster => new DroppingHandler(cluster, [.. Rack], []);
         var began = _cli.Clock.GetUtcNow();
 
         Assert.Equal(1, _cli.Run("disk show 1").Exit);
@@ -45,7 +45,28 @@ public sealed class UnreachableRackTests : IDisposable
     {
         var (_, took) = RunStatus(GetHosts(0, 1, 2));
 
-        Assert.InRange(took.TotalSeconds, 6, 7);
+        Assert.Equal(6, took.TotalSeconds);
+    }
+
+    [Fact]
+    public void HostsThatRefuseConnectionsWaitForTheirRetriesTogether()
+    {
+        var hosts = GetHosts(1, 2).ToList();
+
+        var (failed, took) = RunStatus(refusing: hosts);
+
+        Assert.Equal(hosts.Order(), failed.Order());
+        Assert.InRange(took.TotalSeconds, 1, RunStatus().Took.TotalSeconds + 1.5);
+    }
+
+    [Fact]
+    public void FortyFailuresBeforeTheFirstResponseAreNoFirewall()
+    {
+        string[] first = [.. GetHosts(0).Order(StringComparer.Ordinal).Take(40)];
+
+        var (failed, _) = RunStatus(refusing: [.. first, "10.1.2.7"]);
+
+        Assert.Contains("10.1.2.7", failed);
     }
 
     private static IEnumerable<string> GetHosts(params int[] idcs) =>
@@ -53,11 +74,18 @@ public sealed class UnreachableRackTests : IDisposable
         from host in Enumerable.Range(1, HostsPerIdc)
         select $"10.1.{idc}.{host}";
 
-    private (List<string> Failed, TimeSpan Took) RunStatus(IEnumerable<string> unreachable)
+    private (List<string> Failed, TimeSpan Took) RunStatus(
+        IEnumerable<string>? unreachable = null,
+        IEnumerable<string>? refusing = null
+    )
     {
         var status = new StatusCliFixture(_cli.Clock);
         var report = status.Judge(
-            _ => Drop(new SimulatorHandler([_cli.Cluster], _cli.Clock), unreachable),
+            _ => new DroppingHandler(
+                new SimulatorHandler([_cli.Cluster], _cli.Clock),
+                [.. unreachable ?? []],
+                [.. refusing ?? []]
+            ),
             StatusCliFixture.Config(_cli.Cluster),
             new Removal(["10.1.0.1"], [], [])
         )[0];
@@ -65,14 +93,16 @@ public sealed class UnreachableRackTests : IDisposable
         return ([.. failed.Select(host => new Uri(host.Url).Host)], status.Took);
     }
 
-    private static DroppingHandler Drop(HttpMessageHandler cluster, IEnumerable<string> hosts) =>
-        new(cluster, [.. hosts]);
-
-    private sealed class DroppingHandler(HttpMessageHandler inner, HashSet<string> hosts) : DelegatingHandler(inner)
+    private sealed class DroppingHandler(HttpMessageHandler inner, HashSet<string> hosts, HashSet<string> refusing)
+        : DelegatingHandler(inner)
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
         {
-            if (!hosts.Contains(request.RequestUri!.Host))
+            if (refusing.Contains(request.RequestUri!.Host))
+            {
+                throw new HttpRequestException("", new SocketException((int)SocketError.ConnectionRefused));
+            }
+            if (!hosts.Contains(request.RequestUri.Host))
             {
                 return base.SendAsync(request, ct);
             }

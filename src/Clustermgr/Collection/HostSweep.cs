@@ -1,0 +1,83 @@
+using System.Collections.Concurrent;
+using Clustermgr.Sources.Hosts;
+using Clustermgr.Timing;
+
+namespace Clustermgr.Collection;
+
+/// <summary>Probes each host of a cluster for a command, and a second time if it fails. No host waits for the timeouts
+/// of another, while probes are left in the budget.</summary>
+/// <param name="probe">Returns the host's history with one more probe.</param>
+internal sealed class HostSweep(
+    Func<HostRecord, Task<ProbeHistory>> probe,
+    ProbeBudget budget,
+    SteadyClock clock,
+    CancellationToken ct
+)
+{
+    private readonly ConcurrentDictionary<string, (HostRecord Host, ProbeHistory Probes)> _results = new();
+    private readonly ConcurrentQueue<Task> _retries = new();
+
+    /// <summary>Whether any blobnode of the sample responds. If none does, a firewall probably drops the probes, and
+    /// more of them would only time out.</summary>
+    private readonly TaskCompletionSource<bool> _isReached = new();
+
+    public IEnumerable<(HostRecord Host, ProbeHistory Probes)> Results => _results.Values;
+
+    public async Task RunAsync(IEnumerable<HostRecord> all)
+    {
+        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short.
+        var hosts = all.OrderBy(host => host.ExpiredSince is null).ToList();
+        var sample = hosts.Count(host => host.ExpiredSince is not null) + ProbeBudget.MaxShare;
+        await Task.WhenAll(ProbeSampleAsync([.. hosts.Take(sample)]), ProbeRestAsync([.. hosts.Skip(sample)]));
+        await Task.WhenAll(_retries);
+    }
+
+    private async Task ProbeSampleAsync(List<HostRecord> hosts)
+    {
+        try
+        {
+            await budget.RunAsync(hosts, ProbeFirstAsync, ct);
+        }
+        finally
+        {
+            _isReached.TrySetResult(false);
+        }
+    }
+
+    private async Task ProbeRestAsync(List<HostRecord> hosts)
+    {
+        if (await _isReached.Task)
+        {
+            await budget.RunAsync(hosts, ProbeFirstAsync, ct);
+        }
+    }
+
+    private async Task<ProbeHistory> ProbeFirstAsync(HostRecord host)
+    {
+        var retryAt = clock.Now + ProbeCollector.RetryAfter;
+        var probes = await ProbeAsync(host);
+        if (probes.IsUndecided)
+        {
+            _retries.Enqueue(RetryAsync(host with { Probes = probes }, retryAt));
+        }
+        return probes;
+    }
+
+    private async Task RetryAsync(HostRecord host, DateTimeOffset at)
+    {
+        var wait = at - clock.Now;
+        await clock.DelayAsync(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, ct);
+        await budget.RunOneAsync(() => ProbeAsync(host), ct);
+    }
+
+    private async Task<ProbeHistory> ProbeAsync(HostRecord host)
+    {
+        var probes = await probe(host);
+        _results.AddOrUpdate(host.Url, (host, probes), (_, first) => (first.Host, probes));
+        if (host.IsBlobnode && probes.HasAnswered)
+        {
+            _isReached.TrySetResult(true);
+        }
+        return probes;
+    }
+}
