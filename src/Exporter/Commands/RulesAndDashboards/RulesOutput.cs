@@ -71,15 +71,15 @@ internal sealed class RulesOutput
     }
 
     /// <summary>Overwrites an existing file in place. A replaced file would lose its owner and mode, and a container
-    /// that mounts it would keep the old content.</summary>
+    /// that mounts it would keep the old content. A file that the user may not write is replaced.</summary>
     private void Save(byte[] content)
     {
-        if (!File.Exists(_path) || AtomicFile.IsDevice(_path))
+        using var file = OpenExisting();
+        if (file is null)
         {
             AtomicFile.Write(_path, content);
             return;
         }
-        using var file = new FileStream(_path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
         // Grow the file with empty lines first, so that a full disk leaves the old rules valid.
         var growth = Math.Max(0, content.Length - file.Seek(0, SeekOrigin.End));
         file.Write([.. Enumerable.Repeat((byte)'\n', (int)growth)]);
@@ -88,6 +88,20 @@ internal sealed class RulesOutput
         file.Write(content);
         file.SetLength(content.Length);
         file.Flush(flushToDisk: true);
+    }
+
+    private FileStream? OpenExisting()
+    {
+        try
+        {
+            return File.Exists(_path) && !AtomicFile.IsDevice(_path)
+                ? new(_path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0)
+                : null;
+        }
+        catch (UnauthorizedAccessException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Returns the path of the copy, or null if it cannot be written.</summary>

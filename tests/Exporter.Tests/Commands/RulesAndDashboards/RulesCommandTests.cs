@@ -112,6 +112,19 @@ public sealed class RulesCommandTests
         Assert.Equal((Mode, Print()), (File.GetUnixFileMode(file), mounted.ReadToEnd()));
     }
 
+    [Fact]
+    [System.Runtime.Versioning.SupportedOSPlatform("linux")]
+    public async Task AReadOnlyOutputFileIsReplaced()
+    {
+        using var folder = new TempFolder();
+        var file = folder.Write("rules.yaml", "");
+        File.SetUnixFileMode(file, UnixFileMode.UserRead);
+
+        var exit = await Unprivileged.RunAsync(() => CommandOutput.Run("rules", $"--output={file}").Exit);
+
+        Assert.Equal((0, Print()), (exit, await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken)));
+    }
+
     [Theory]
     [InlineData("none/rules.yaml")]
     [InlineData("taken")]
