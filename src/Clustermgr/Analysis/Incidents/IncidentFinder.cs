@@ -261,6 +261,9 @@ public static class IncidentFinder
     internal static (Impact Impact, Message ImpactText) DescribeImpact(ClientAnswer? writes, ClientAnswer? reads) =>
         (writes?.Answer, reads?.Answer) switch
         {
+            (ClientCan.No, ClientCan.No)
+                when (writes!.FailedPercent, reads!.FailedPercent) is ({ } ofWrites, { } ofReads) and not (100, 100) =>
+                (Impact.AllClients, Messages.WritesAndReadsFail(ofWrites, ofReads)),
             (ClientCan.No, _) when writes!.FailedPercent is < 100 and var most => (
                 Impact.AllClients,
                 Messages.WritesFail(most)
