@@ -56,18 +56,19 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         var rest = text[(scheme.Length + 3)..].TrimEnd('/');
         var authority = Authority(rest);
         var path = rest[authority.Length..];
-        var root = $"{scheme}://{WithPort(authority, usual.Number)}";
         error =
             scheme is not ("http" or "https")
                 ? $"{Quoted.From(text)} has the scheme {Quoted.From(scheme)}; only http and https are supported"
             : (path.Length > 0 && !withPath) || path.AsSpan().ContainsAny("?#\\") || ApiPaths.Any(path.EndsWith)
-                ? $"has more than host and port; write {Quoted.From(root)} " + "alone, the paths are known"
+                ? $"has more than host and port; write {Quoted.From(GetRoot())} " + "alone, the paths are known"
             : path.AsSpan().ContainsAnyExcept(PathCharacters)
             || path.Split('/').Skip(1).Any(part => part is "" or "." or "..")
                 ? $"has the path {Quoted.From(path)}; where a proxy has a member below a path, write "
-                    + $"{Quoted.From($"{root}/node-1")}, of letters, digits and -._~"
+                    + $"{Quoted.From($"{GetRoot()}/node-1")}, of letters, digits and -._~"
             : "";
         return error.Length > 0 ? null : ParseAuthority(scheme, authority, path, usual, out error);
+
+        string GetRoot() => $"{scheme}://{WithPort(authority, usual.Number)}";
     }
 
     public static bool IsInKubernetes(string host) => host.Split('.').Skip(2).Contains("svc");
@@ -140,26 +141,27 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
             // The zone of an IPv6 address starts with a percent sign, which a URL may escape as %25.
             host = host.Replace("%25", "%", StringComparison.Ordinal);
         }
-        var written = Quoted.From($"{scheme}://{authority}");
         var port = 0;
         Uri? url = null;
         error =
-            host.Length == 0 ? $"{written} has no host; write {scheme}://host:{usual.Number}"
+            host.Length == 0 ? $"{Quote()} has no host; write {scheme}://host:{usual.Number}"
             : host.Contains(':') && host[0] != '['
                 ? $"{Quoted.From(authority)} has an IPv6 address without brackets; write "
                     + $"{scheme}://[address]:{usual.Number}"
             : !hasPort
-                ? $"{written} has no port; {usual.Clause} on {usual.Number}: write {scheme}://{host}:{usual.Number}"
+                ? $"{Quote()} has no port; {usual.Clause} on {usual.Number}: write {scheme}://{host}:{usual.Number}"
             : !IsPort(authority[(colon + 1)..], out port)
-                ? $"{written} has the port {Quoted.From(authority[(colon + 1)..])}; a port is a number from 1 to 65535"
+                ? $"{Quote()} has the port {Quoted.From(authority[(colon + 1)..])}; a port is a number from 1 to 65535"
             : !IsHost(host) || !Uri.TryCreate($"{scheme}://{host}:{port}{path}", UriKind.Absolute, out url)
-                ? $"{written} has the host {Quoted.From(host)}, which is neither a name nor an address; write "
+                ? $"{Quote()} has the host {Quoted.From(host)}, which is neither a name nor an address; write "
                     + $"http://10.0.0.1:{usual.Number}"
             : ParseIp(host) is { } ip && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any))
-                ? $"{written} is a wildcard listen address; use the member's own address"
-            : scheme == "https" && OpenSsl.IsMissing ? $"{written} {OpenSsl.Hint}"
+                ? $"{Quote()} is a wildcard listen address; use the member's own address"
+            : scheme == "https" && OpenSsl.IsMissing ? $"{Quote()} {OpenSsl.Hint}"
             : "";
         return error.Length > 0 ? null : new MemberUrl(url!, $"{host}:{port}{path}", FormatAddress(url!));
+
+        string Quote() => Quoted.From($"{scheme}://{authority}");
     }
 
     /// <summary>Returns null for a host name. IPv4-mapped IPv6 addresses are converted to IPv4.</summary>

@@ -7,6 +7,10 @@ public static class TextSanitizer
     /// <summary>Collapses whitespace and non-printable characters into single spaces, and truncates the text.</summary>
     public static string Clean(string text, int max = MaxChars)
     {
+        if (text.Length == 0)
+        {
+            return text;
+        }
         var clean = new StringBuilder(Math.Min(text.Length, max + 1));
         var space = false;
         foreach (var rune in text.EnumerateRunes())

@@ -48,7 +48,7 @@ internal sealed class Aggregation(string operation, Grouping by, Expression oper
         {
             return [new(only.Labels.Project(by), operation == "count" ? 1 : only.Value)];
         }
-        var groups = new Dictionary<LabelSet, (double Value, int Count)>();
+        var groups = new Dictionary<LabelSet, (double Value, int Count)>(elements.Count);
         foreach (var (labels, value) in elements)
         {
             ref var group = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(

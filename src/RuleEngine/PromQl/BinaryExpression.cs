@@ -67,7 +67,7 @@ internal sealed class BinaryExpression(
             }
         }
         var found = new List<Element>();
-        var matched = new HashSet<LabelSet>();
+        var matched = matching.IsGroupLeft ? null : new HashSet<LabelSet>();
         foreach (var element in many)
         {
             var key = element.Labels.Project(matching.By);
@@ -75,7 +75,7 @@ internal sealed class BinaryExpression(
             {
                 continue;
             }
-            if (!matching.IsGroupLeft && !matched.Add(key))
+            if (matched?.Add(key) is false)
             {
                 throw new EvaluationException($"many-to-one matching needs group_left: {element.Labels}");
             }

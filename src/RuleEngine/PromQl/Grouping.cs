@@ -8,5 +8,15 @@ internal sealed record Grouping(string Names, bool KeepsNamed)
     public Grouping(IEnumerable<string> names, bool keeps)
         : this(string.Join(',', names.Order(StringComparer.Ordinal)), keeps) { }
 
-    public bool Keeps(string name) => Names.Split(',').Contains(name) == KeepsNamed;
+    public bool Keeps(string name)
+    {
+        foreach (var named in Names.AsSpan().Split(','))
+        {
+            if (Names.AsSpan(named).SequenceEqual(name))
+            {
+                return KeepsNamed;
+            }
+        }
+        return !KeepsNamed;
+    }
 }

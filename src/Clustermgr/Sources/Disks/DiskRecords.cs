@@ -77,9 +77,17 @@ public sealed record DiskRecords
 
     /// <summary>Whether a disk is broken, repairing, repaired or dropped. The list of normal disks may still contain
     /// such a disk for five minutes.</summary>
-    public bool HasLeftService(ulong disk) =>
-        !FirstSeen.IsEmpty
-        && DiskStates.Listed.Any(state => state != DiskState.Dropping && FirstSeen.ContainsKey((disk, state)));
+    public bool HasLeftService(ulong disk)
+    {
+        foreach (var state in FirstSeen.IsEmpty ? [] : DiskStates.Listed)
+        {
+            if (state != DiskState.Dropping && FirstSeen.ContainsKey((disk, state)))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
 
     public bool IsWhole(DiskState kind) => Lists.GetValueOrDefault(kind) is { Truncated: false };
 

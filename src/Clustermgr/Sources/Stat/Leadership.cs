@@ -44,11 +44,19 @@ public static class Leadership
     public static List<ulong>? FindNamedLeaders(ClusterSnapshot snapshot)
     {
         var highest = HighestTerm(snapshot);
-        var named = snapshot
-            .Members.Where(member => member is { Up: true, Reading.Raft: var raft } && raft.Term == highest)
-            .Select(member => member.Reading!.Raft.Leader)
-            .ToList();
-        return named.Count == 0 ? null : [.. named.Where(leader => leader != 0).Distinct()];
+        List<ulong>? named = null;
+        foreach (var member in snapshot.Members)
+        {
+            if (member is { Up: true, Reading.Raft: var raft } && raft.Term == highest)
+            {
+                named ??= [];
+                if (raft.Leader != 0 && !named.Contains(raft.Leader))
+                {
+                    named.Add(raft.Leader);
+                }
+            }
+        }
+        return named;
     }
 
     /// <summary>Finds a member by node ID. If two addresses have that ID, prefers the one that responds.</summary>

@@ -168,14 +168,26 @@ internal static class MemberFamilies
     {
         foreach (var endpoint in LabelNames.MemberEndpoints)
         {
-            var polled = analysis.Snapshot.Members.Where(member => member.Tallies[(int)endpoint].Outcome is not null);
-            if (endpoint != Endpoint.Stat)
+            MemberRecord? latest = null;
+            foreach (var member in analysis.Snapshot.Members)
             {
-                polled = polled.OrderByDescending(member => member.Tallies[(int)endpoint].At).Take(1);
+                var tally = member.Tallies[(int)endpoint];
+                if (endpoint == Endpoint.Stat)
+                {
+                    Write(member, endpoint);
+                }
+                else if (tally.Outcome is not null && !(latest?.Tallies[(int)endpoint].At >= tally.At))
+                {
+                    latest = member;
+                }
             }
-            foreach (var member in polled)
+            Write(latest, endpoint);
+        }
+
+        void Write(MemberRecord? member, Endpoint endpoint)
+        {
+            if (member?.Tallies[(int)endpoint].Outcome is { } outcome)
             {
-                var outcome = member.Tallies[(int)endpoint].Outcome!.Value;
                 lines.Add(true, member.Name, LabelNames.ToLabel(endpoint), LabelNames.ToLabel(outcome));
             }
         }

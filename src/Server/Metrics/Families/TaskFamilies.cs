@@ -26,7 +26,11 @@ internal static class TaskFamilies
             (lines, record) =>
             {
                 var state = LabelNames.ToLabel(TaskSwitches.GetState(record.Key, record.Reading));
-                foreach (var candidate in state == "unknown" ? [state] : States.Union([state]))
+                string[] candidates =
+                    state == "unknown" ? [state]
+                    : States.Contains(state) ? States
+                    : [.. States, state];
+                foreach (var candidate in candidates)
                 {
                     lines.Add(candidate == state, record.Key, candidate);
                 }
