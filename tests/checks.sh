@@ -223,11 +223,13 @@ run_long_tests() {
     run_tests "$@" -maxThreads 1.5x # more threads than processors, because some tests wait
 }
 
-start_sweeps() {
+# The end-to-end and dashboard tests mostly wait, but have deadlines. So the sweeps run beside them at the lowest priority.
+start_unit_sweeps() {
   start Clustermgr.Tests calculate run_tests Clustermgr.Tests
   start Exporter.Tests calculate run_long_tests Exporter.Tests
-  start Exporter.Scenarios calculate run_long_tests Exporter.Scenarios
 }
+
+start_scenario_sweeps() { start Exporter.Scenarios calculate run_long_tests Exporter.Scenarios; }
 
 # Prints each failed test of a log with the first lines of its message. xunit prints "NAME [FAIL]", then indented details.
 failed_tests() {

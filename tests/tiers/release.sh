@@ -47,6 +47,9 @@ check "lock files of the packages" lock_files
 check "build, with warnings as errors" "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal || finish
 # The build above has run the analyzers, so later builds of the same sources can skip them.
 export RunAnalyzers=false
+check "the last release" build_last_release
+# The simulated incidents take the longest. At the lowest priority, they use the cores whenever another check waits.
+CLUSTERMGR_TEST_PAGES=$pages start_scenario_sweeps
 check "every command of the Dockerfile" run_dockerfile_commands || finish
 check "the program of a release" "${short_lived[@]}" deploy/build.sh || finish
 
@@ -57,12 +60,10 @@ check "Debian package: installed, started, upgraded, purged" tests/packaging/deb
 check "Debian package: the same on Debian 11" tests/packaging/deb.sh bullseye
 check "the program with glibc 2.17" tests/packaging/old-glibc.sh
 check "release: archives, packages, tool, list of parts, made twice" "${short_lived[@]}" tests/packaging/release.sh
-check "the last release" build_last_release
-# The end-to-end and dashboard tests mostly wait, but have deadlines. So the sweeps run beside them at the
-# lowest priority. CLUSTERMGR_TEST_SHIPPED makes the end-to-end tests fail unless they run the native program.
+# CLUSTERMGR_TEST_SHIPPED makes the end-to-end tests fail unless they run the native program.
 CLUSTERMGR_TEST_SHIPPED=1 start Exporter.EndToEnd run_tests Exporter.EndToEnd
 start dashboards node tests/dashboards-drawn/draw.mjs
-CLUSTERMGR_TEST_PAGES=$pages start_sweeps
+CLUSTERMGR_TEST_PAGES=$pages start_unit_sweeps
 count_tests Clustermgr.Tests Exporter.Tests Exporter.Scenarios
 check "dashboards, drawn by Grafana's components" await dashboards
 check "promtool accepts the pages that tests made" promtool_accepts_every_page
