@@ -274,7 +274,12 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
     public async Task PanelCheckFailsWhenAMetricOrLabelIsRenamed()
     {
         ExternalTool.Require("prometheus");
-        var leader = Dashboards["cluster"].Queries.Single(query => query.Panel == "Leader");
+        var tile = Dashboards["cluster"].Queries.Single(query => query.Panel == "Leader");
+        // The tile's fallbacks would make up for a renamed metric.
+        var leader = tile with
+        {
+            Expression = tile.Expression.Split("\nor ")[0],
+        };
         var fact = FactsOf("cluster").First(expected => expected.Panel == "Leader");
         await HoldsAsync("cluster", leader, fact);
 
