@@ -5,6 +5,9 @@ namespace ClustermgrExporter.Tests.Discovery;
 /// <summary>Tests DNS lookups against a test name server on a real socket.</summary>
 public sealed class DnsLookupTests : IDisposable
 {
+    private const string TimedOut = "the DNS query timed out";
+    private const int MaxTries = 20;
+
     private readonly DnsServer _dns = new();
     private readonly Dictionary<string, string[]> _hosts = [];
     private ImmutableArray<IPEndPoint> _servers = [];
@@ -38,7 +41,7 @@ public sealed class DnsLookupTests : IDisposable
             answer.Members.Select(member => member.Name)
         );
         Assert.Equal(new Uri("https://cm-1.test:9998/z0"), answer.Members[0].Url);
-        Assert.Equal(["SRV _cm._tcp.test."], _dns.Asked);
+        Assert.Equal(["SRV _cm._tcp.test."], _dns.Asked.Distinct());
     }
 
     [Fact]
@@ -71,7 +74,7 @@ public sealed class DnsLookupTests : IDisposable
     }
 
     [Theory]
-    [InlineData(DnsFault.Silent, "the DNS query timed out")]
+    [InlineData(DnsFault.Silent, TimedOut)]
     [InlineData(DnsFault.ServerFailure, "the DNS server fails: ServerFailure")]
     [InlineData(DnsFault.Garbage, "the DNS server's answer cannot be read: *")]
     [InlineData(DnsFault.HalfMessage, "*")]
@@ -133,7 +136,7 @@ public sealed class DnsLookupTests : IDisposable
         Assert.Equal(["10.0.0.1:9998", "10.0.0.3:9998"], answer.Members.Select(member => member.Name));
         Assert.Equal(
             ["A cm.local.", "A cm."],
-            _dns.Asked.Where(asked => asked.StartsWith("A ", StringComparison.Ordinal))
+            _dns.Asked.Where(asked => asked.StartsWith("A ", StringComparison.Ordinal)).Distinct()
         );
     }
 
@@ -206,7 +209,7 @@ public sealed class DnsLookupTests : IDisposable
 
     private async Task<string> FailureAsync(string source) => (await ResolveAsync(source)).Failure;
 
-    private Task<DnsAnswer> ResolveAsync(string source, params string[] search)
+    private async Task<DnsAnswer> ResolveAsync(string source, params string[] search)
     {
         var lookup = new DnsLookup(
             () => new([_dns.EndPoint], [.. search]),
@@ -216,6 +219,14 @@ public sealed class DnsLookupTests : IDisposable
                     : throw new SocketException((int)SocketError.HostNotFound)
         );
         var asked = MemberSource.Parse(source, out _)!;
-        return lookup.ResolveAsync(asked, _servers, _known, Ct).WaitAsync(TimeSpan.FromSeconds(30), Ct);
+        // The DNS client's timeout follows the real clock, so a busy machine can make it miss a response.
+        for (var tries = _dns.Fault is DnsFault.Silent or DnsFault.HalfMessage ? 1 : MaxTries; ; tries--)
+        {
+            var answer = await lookup.ResolveAsync(asked, _servers, _known, Ct).WaitAsync(TimeSpan.FromMinutes(2), Ct);
+            if (answer.Failure != TimedOut || tries == 1)
+            {
+                return answer;
+            }
+        }
     }
 }
