@@ -212,15 +212,18 @@ run_tests() {
     "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net10.0/$project.dll" -noColor -preEnumerateTheories -result-xml "$logs/$project.xml" "$@"
 }
 
-#   run_short_tests PROJECT
-run_short_tests() { DOTNET_TieredPGO=0 run_tests "$@"; } # profiling would take more CPU than it saves
+# Runs a project that keeps a core busy. By default, .NET delays optimization while tests keep calling new code (about a
+# minute).
+run_busy_tests() {
+  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 DOTNET_gcConcurrent=0 run_tests "$@"
+}
 
-# Runs a project with runtime settings for a run of several minutes. By default, .NET delays optimization while tests
-# keep calling new code (about a minute), and collects garbage on one processor while the others wait.
+run_unit_tests() { DOTNET_TieredPGO=0 run_busy_tests "$@"; } # profiling would take more CPU than it saves
+
+# Runs a project that has all cores for long. By default, .NET collects garbage on one core while the others wait.
 run_long_tests() {
-  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=800 \
-    DOTNET_gcServer=1 DOTNET_gcConcurrent=0 DOTNET_GCDynamicAdaptationMode=0 \
-    run_tests "$@" -maxThreads 1.5x # more threads than processors, because some tests wait
+  DOTNET_gcServer=1 DOTNET_GCDynamicAdaptationMode=0 \
+    run_busy_tests "$@" -maxThreads 1.5x # more threads than processors, because some tests wait
 }
 
 # The end-to-end and dashboard tests mostly wait, but have deadlines. So the sweeps run beside them at the lowest priority.

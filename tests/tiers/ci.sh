@@ -7,11 +7,11 @@ start build "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal
 check "programs that the tests use" install_or_skip promtool=prometheus amtool=prometheus-alertmanager \
   groff=groff-base curl=curl /bin/kill=procps || finish
 check "build, with warnings as errors" await build || finish
-start Exporter.Scenarios run_long_tests Exporter.Scenarios
-start Exporter.Tests run_short_tests Exporter.Tests
-start Clustermgr.Tests run_short_tests Clustermgr.Tests
+start Exporter.Scenarios run_busy_tests Exporter.Scenarios
+start Exporter.Tests run_unit_tests Exporter.Tests
+start Clustermgr.Tests run_unit_tests Clustermgr.Tests
 # These processes mostly wait, so optimizing their code would take more CPU than it saves.
-DOTNET_TC_CallCountThreshold=4000 start Exporter.EndToEnd run_short_tests Exporter.EndToEnd
+DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=4000 start Exporter.EndToEnd run_tests Exporter.EndToEnd
 check "formatting" await formatting
 count_tests Clustermgr.Tests Exporter.Tests Exporter.Scenarios Exporter.EndToEnd
 slowest_classes
