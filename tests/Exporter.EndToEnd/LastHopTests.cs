@@ -14,9 +14,9 @@ public sealed class LastHopTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Theory, Trait(Tier.Name, Tier.Ci)]
+    [Theory]
     [InlineData(Shifts, 0, "ok +notification +after .* sent by webhook; the route to broken is muted")]
-    [InlineData("receiver: broken", 1, "FAILED +notification .* attempts? failed")]
+    [InlineData("receiver: broken", 1, "FAILED +notification .* attempts? failed", Traits = [Tier.Name, Tier.Ci])]
     public Task TheCountersOfARealAlertmanagerShowSuccessAndFailure(string route, int exit, string line) =>
         TheTestPageIsConfirmedOnlyIfAlertmanagerHasSentIt(route, exit, line);
 

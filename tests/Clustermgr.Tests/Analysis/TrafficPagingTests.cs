@@ -11,7 +11,8 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void TheVerdictIsRightOnNearlyEveryTrace(bool isUneven) => AssertNearlyAllRight(isUneven, 600, Judge);
+    public void TheVerdictIsRightOnNearlyEveryTrace(bool isUneven) =>
+        AssertNearlyAllRight(isUneven, Sweep.Choose(200, 600), Judge);
 
     /// <summary>Half of the traces are reads, and half go through three to eight services.</summary>
     [Theory]

@@ -47,7 +47,7 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
                 where Regex.IsMatch($"{row}", Environment.GetEnvironmentVariable("INCIDENT") ?? "")
                 select row,
             ]
-            : [("all proxies", 33, 67, ""), ("all access", 30, 150, "access twice"), ("blobnode", 280, 20, "")];
+            : [("all proxies", 33, 67, "")];
 
     [Theory, MemberData(nameof(Grid))]
     public void ACrashLoopIsReportedInTimeAndOpensFewIncidents(string fault, int down, int up, string settings)
@@ -77,7 +77,7 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData(120), InlineData(125)]
+    [InlineData(120), InlineData(125, Traits = [Tier.Name, Tier.Sweeps])]
     public void TheSlowestLoopThatFailsFivePercentPagesWithinFifteenMinutes(int begin)
     {
         var run = new Run(17, $"{begin}+410*3 service PROXY off; {begin + 22}+410*3 service PROXY on", "");
@@ -172,7 +172,7 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
                         "120+240*6 kill leader; 180+240*6 start all",
                         "120+240*6 kill 3; 180+240*6 start 3",
                     ]
-            ).SampleEvery(4)
+            ).SampleEvery(6)
             from settings in Sweep.Choose<string[]>(["access"], ["", "canary", "access slow", "access beside"])
             select (steps, settings),
         ];

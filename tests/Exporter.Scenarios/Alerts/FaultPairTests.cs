@@ -33,7 +33,7 @@ public sealed class FaultPairTests
                         ("failed disk", "repair off"),
                         ("hung disk", "other hung disk"),
                     ])
-                    .SampleEvery(setting is null ? 3 : 1)
+                    .SampleEvery(setting is null ? 6 : 1)
                 from order in new[] { pair, (pair.Item2, pair.Item1) }
                 where !Hides(order.Item1, order.Item2)
                 select (order.Item1, order.Item2, random.Next(1000)),

@@ -62,12 +62,7 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
             from second in PairedFault.All.Keys
             where !AreExclusive(first, past, second)
             select (first, past, second),
-            [
-                ("proxy", Twice6, "writes"),
-                ("access", Stays, "writes"),
-                ("proxy", Stays, "writes"),
-                ("hung member", Stays, "idc"),
-            ]
+            [("proxy", Twice6, "writes"), ("access", Stays, "writes")]
         );
 
     public static TheoryData<string, string, string> Activities =>
@@ -75,11 +70,7 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
             from background in Backgrounds.Keys
             from second in PairedFault.All.Keys
             select (background, "", second),
-            [
-                ("volumes are created", "", "metadata"),
-                ("a disk is repaired", "", "expired disk"),
-                (RestartingBlobnode, "", "expired disk"),
-            ]
+            [(RestartingBlobnode, "", "expired disk")]
         );
 
     [Theory, MemberData(nameof(Sequences)), MemberData(nameof(Activities))]

@@ -6,7 +6,7 @@ public sealed class IncidentTests
     /// <summary>Excludes exporter_cut_off, which needs several clusters and is covered by
     /// ClusterRegistryTests.</summary>
     public static TheoryData<string> CauseNames =>
-        [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"]).SampleEvery(8)];
+        [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"]).SampleEvery(16)];
 
     [Theory]
     [MemberData(nameof(CauseNames))]

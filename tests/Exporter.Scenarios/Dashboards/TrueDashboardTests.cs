@@ -45,7 +45,7 @@ public sealed class TrueDashboardTests
 
     public static TheoryData<string, string> Cases =>
         [
-            .. from incident in Incidents.Take(Sweep.Choose(3, Incidents.Length))
+            .. from incident in Incidents.Take(Sweep.Choose(2, Incidents.Length))
             from layout in Sweep.Choose(
                 incident.Name == "proxies-die" ? [DashboardLayout.StoppedSidecar] : [DashboardLayout.Sidecars],
                 Enum.GetValues<DashboardLayout>()

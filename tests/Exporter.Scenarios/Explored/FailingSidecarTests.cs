@@ -17,9 +17,9 @@ public sealed class FailingSidecarTests
     )]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
     [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "")]
-    [InlineData(4, "login; 41 sidecar 3 dark; 128 sidecar 3 heal", "")]
+    [InlineData(4, "login; 41 sidecar 3 dark; 128 sidecar 3 heal", "", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 sidecar 3 alone", "QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
-    [InlineData(4, "40 hang 1; 100 sidecar 3 alone", "MemberFault QuorumDown")]
+    [InlineData(4, "40 hang 1; 100 sidecar 3 alone", "MemberFault QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 apart 3 1", "MemberFault", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     [InlineData(3, "20 sidecar 2 poweroff; 60 sidecar 1 dark; 105 sidecar 1 heal", "QuorumDown")]
@@ -37,7 +37,12 @@ public sealed class FailingSidecarTests
         "DiskHung.",
         Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData(14, "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start", "DiskBroken.")]
+    [InlineData(
+        14,
+        "70 sidecar 3 stop; 80 disk 5 broken; 120 disk 5 repaired; 720 sidecar 3 start",
+        "DiskBroken.",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     // A sidecar that cannot count requests must not reopen their page.
     [InlineData(
         9,

@@ -25,14 +25,20 @@ public sealed class GarbageTests(ConfigFolder folder) : IClassFixture<ConfigFold
     [Fact]
     public void ConfigLoaderNeverThrowsOnARandomlyEditedExample() =>
         Check.One(
-            FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1500),
+            FsCheck
+                .Config.QuickThrowOnFailure.WithQuietOnSuccess(true)
+                .WithReplay(1, 1)
+                .WithMaxTest(Sweep.Choose(500, 1500)),
             Prop.ForAll(Arb.From(Mutants), text => IsSound(text, folder.Parse(text)))
         );
 
     [Fact]
     public void ConfigLoaderNeverThrowsOnRandomYamlPunctuation() =>
         Check.One(
-            FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(3000),
+            FsCheck
+                .Config.QuickThrowOnFailure.WithQuietOnSuccess(true)
+                .WithReplay(1, 1)
+                .WithMaxTest(Sweep.Choose(500, 3000)),
             Prop.ForAll(
                 Arb.From(
                     Gen.ListOf(Gen.Elements(Interesting.ToCharArray())).Select(letters => new string([.. letters]))

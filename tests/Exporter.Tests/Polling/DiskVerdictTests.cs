@@ -254,7 +254,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
             "disk # dropping",
             "io # slow",
         ];
-        for (var seed = 0; seed < 8; seed++)
+        for (var seed = 0; seed < Sweep.Choose(2, 8); seed++)
         {
             var random = new Random(seed);
             using var site = new DiskVerdictTests();

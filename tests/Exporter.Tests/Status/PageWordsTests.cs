@@ -86,7 +86,8 @@ public sealed class PageWordsTests : SimulatedPolling
 
     [Theory]
     [InlineData("kill 2 3", "start 2 3"), InlineData("failures 100", "failures 0")]
-    [InlineData("service PROXY off", "service PROXY on"), InlineData("service ACCESS off", "service ACCESS on")]
+    [InlineData("service PROXY off", "service PROXY on", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("service ACCESS off", "service ACCESS on", Traits = [Tier.Name, Tier.Sweeps])]
     public void TheLastTextOfATotalOutageNamesThatOutage(string fault, string fix)
     {
         using var run = new MeasuredRun($"60 {fault}; 453 {fix}").PlayUntil(500);
@@ -99,8 +100,9 @@ public sealed class PageWordsTests : SimulatedPolling
         );
     }
 
-    [Theory]
-    [InlineData(1), InlineData(2), InlineData(3), InlineData(4)]
+    public static TheoryData<ulong> Seeds => Sweep.Choose<TheoryData<ulong>>([1], [1, 2, 3, 4]);
+
+    [Theory, MemberData(nameof(Seeds))]
     public void ThePageAboutClientsKeepsItsCauseUntilTheStatisticsAreRefreshed(ulong seed)
     {
         using var run = new MeasuredRun("60 vanish 2 3; 720 start 2 3", new() { Seed = seed }).PlayUntil(1200);
