@@ -7,7 +7,7 @@ start build "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal
 check "programs that the tests use" install_or_skip promtool=prometheus amtool=prometheus-alertmanager \
   groff=groff-base curl=curl /bin/kill=procps || finish
 check "build, with warnings as errors" await build || finish
-start Exporter.Scenarios run_busy_tests Exporter.Scenarios
+start Exporter.Scenarios run_busy_tests Exporter.Scenarios -maxThreads 1.5x # the largest share, or it ends last
 start Exporter.Tests run_unit_tests Exporter.Tests
 start Clustermgr.Tests run_unit_tests Clustermgr.Tests
 # These processes mostly wait, so optimizing their code would take more CPU than it saves.
