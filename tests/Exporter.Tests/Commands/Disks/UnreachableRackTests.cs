@@ -37,7 +37,8 @@ public sealed class UnreachableRackTests : IDisposable
     {
         var (failed, _) = RunStatus(GetHosts(1, 2));
 
-        Assert.InRange(failed.Count, ProbeBudget.MaxShare, 2 * HostsPerIdc);
+        // These retries find a free slot. The others resume on the thread pool, which the manual clock can outrun.
+        Assert.InRange(failed.Count, ProbeBudget.MaxConcurrent - ProbeBudget.MaxShare, 2 * HostsPerIdc);
     }
 
     [Fact]
