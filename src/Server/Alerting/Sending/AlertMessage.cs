@@ -15,8 +15,6 @@ internal sealed record AlertMessage(
     string GeneratorUrl = ""
 )
 {
-    private static readonly TimeSpan MaxClockDifference = TimeSpan.FromMinutes(1);
-
     public string Key { get; } = string.Join('\u001f', Labels.Select(label => $"{label.Key}={label.Value}"));
 
     public string Cluster => Labels.FirstOrDefault(label => label.Key == "cluster").Value ?? "";
@@ -36,8 +34,8 @@ internal sealed record AlertMessage(
 
     /// <summary>Alertmanager's clock alone decides whether an alert has ended. The time in its responses can be that
     /// of a proxy, so either clock may be wrong. A resolved alert ends by the earlier clock. A firing alert ends by the
-    /// later one, unless they differ widely: no sender can shorten an alert that ends hours too late, and it would hide
-    /// the next outage. Alertmanager rejects an alert that ends before it starts.</summary>
+    /// later one, unless they differ by more than its lifetime: no sender can shorten an alert that ends hours too
+    /// late, and it would hide the next outage. Alertmanager rejects an alert that ends before it starts.</summary>
     public AlertMessage ToClock(DateTimeOffset nowThere, DateTimeOffset nowHere)
     {
         var starts = StartsAt + (nowThere - nowHere);
@@ -47,7 +45,7 @@ internal sealed record AlertMessage(
         {
             StartsAt = starts < ends ? starts : ends,
             EndsAt = ends,
-            IsTimeless = !Resolved && (nowThere - nowHere).Duration() > MaxClockDifference,
+            IsTimeless = !Resolved && (nowThere - nowHere).Duration() > EndsAt - nowHere,
         };
     }
 

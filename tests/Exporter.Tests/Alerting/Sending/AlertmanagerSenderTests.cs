@@ -64,6 +64,7 @@ public sealed class AlertmanagerSenderTests
     /// <summary>The first alert must be right too: an expired one would resolve that of another sender.</summary>
     [Theory]
     [InlineData("Mon, 30 Nov 2026 00:05:00", "none none", "00:00:00 00:00:00")]
+    [InlineData("Mon, 30 Nov 2026 00:02:00", "00:02:00 00:06:00", "00:00:00 00:00:00")]
     [InlineData("Mon, 30 Nov 2026 00:00:50", "00:00:50 00:04:50", "00:00:00 00:00:00")]
     [InlineData("Mon, 30 Nov 2026 00:00:00", "00:00:00 00:04:00", "00:00:00 00:00:00")]
     [InlineData("Sun, 29 Nov 2026 23:59:10", "23:59:10 00:04:00", "23:59:10 23:59:10")]
@@ -85,6 +86,22 @@ public sealed class AlertmanagerSenderTests
         );
 
         static string Time(JsonNode? node) => ((string?)node)?[11..19] ?? "none";
+    }
+
+    /// <summary>A central exporter with a storage directory promises that its pages outlive an hour of downtime.
+    /// </summary>
+    [Theory]
+    [InlineData(2, "01:02:00"), InlineData(-2, "01:00:00"), InlineData(-59, "01:00:00")]
+    [InlineData(61, null), InlineData(-480, null)]
+    public async Task AnAlertKeepsItsTimesUnlessTheClocksDifferByMoreThanItsLifetime(int minutesAhead, string? ends)
+    {
+        var now = AlertHarness.Start;
+        var alert = Message("a") with { EndsAt = now + AlertDispatcher.ExpiryOverRestarts };
+
+        using var content = AlertMessage.CreateContent([alert.ToClock(now.AddMinutes(minutesAhead), now)]);
+
+        var sent = JsonNode.Parse(await content.ReadAsStringAsync(TestContext.Current.CancellationToken))![0]!;
+        Assert.Equal(ends, ((string?)sent["endsAt"])?[11..19]);
     }
 
     [Theory]
