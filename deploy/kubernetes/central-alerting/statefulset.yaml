@@ -12,7 +12,9 @@ spec:
     matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
   volumeClaimTemplates:
     # The volume holds the alert state, which takes a few kilobytes, and the incident history.
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: state
         labels: { app.kubernetes.io/name: clustermgr-exporter }
       spec:

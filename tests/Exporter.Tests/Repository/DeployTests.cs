@@ -24,6 +24,16 @@ public sealed partial class DeployTests
         Assert.Matches($"docker run[^`]*:{State} [^`]*--storage.path={State} ", AlertFiles.Text("docs/deploy.md"));
     }
 
+    /// <summary>The API server adds both fields, and Argo CD stays out of sync if the manifest lacks them.</summary>
+    [Theory]
+    [InlineData("kubernetes/central-alerting/statefulset.yaml")]
+    [InlineData("helm/clustermgr-exporter/templates/workload.yaml")]
+    public void VolumeClaimTemplatesNameTheirApiVersionAndKind(string file) =>
+        Assert.Matches(
+            @"volumeClaimTemplates:\s+(#.*\s+)?- apiVersion: v1\s+kind: PersistentVolumeClaim\n",
+            Text(file)
+        );
+
     [Theory]
     [InlineData("compose/exporter.yaml")]
     [InlineData("kubernetes/central/exporter.yaml")]

@@ -27,7 +27,9 @@ spec:
   serviceName: {{ $fullname }}-headless
   podManagementPolicy: Parallel
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: state
       spec:
         accessModes: [ReadWriteOnce]
