@@ -36,6 +36,31 @@ public sealed class EndingTests
     }
 
     [Fact]
+    public async Task AStalledReaderOfTheLogDelaysNeitherTheStateNorTheExit()
+    {
+        using var folder = new TempFolder();
+        await using var member = RawServer.Always(RawServer.Response(500, ""));
+        // Nobody reads the pipe, and it is full before the exporter starts.
+        await using var exporter = ProgramUnderTest.StartAfter(
+            $"cd '{folder.Path}'; mkdir state; mkfifo log; exec 3<>log; "
+                + "dd if=/dev/zero of=log bs=1 oflag=nonblock 2>/dev/null; exec 2>&3",
+            [$"--clustermgr.url={member.Url}", "--storage.path=state", "--web.listen-address=127.0.0.1:0"]
+        );
+        await Eventually.HoldsAsync(
+            ExporterProcess.Patience,
+            "it polls",
+            _ => Task.FromResult(member.Connections > 0),
+            () => exporter,
+            Ct
+        );
+
+        exporter.Signal(PosixSignal.SIGTERM);
+
+        Assert.Equal(0, await exporter.EndAsync(EndDeadline, Ct));
+        Assert.True(File.Exists(Path.Combine(folder.Path, "state", "history-current.jsonl")));
+    }
+
+    [Fact]
     public async Task DemoExitsOnSigtermWhileMembersAreHung()
     {
         await using var demo = await ExporterProcess.StartAsync(["demo", "--scenario=follower-hung"], Ct);

@@ -1,3 +1,4 @@
+using Serilog.Configuration;
 using Serilog.Core;
 using Serilog.Formatting;
 
@@ -11,10 +12,11 @@ internal static class LoggingSetup
     {
         var lines = CreateFormatter(level, format);
         var formatter = JournalFormatter.IsStandardError() ? new JournalFormatter(lines) : lines;
-        return Configure(level)
-            // Write from a background thread and drop events on overflow, so a blocked stderr cannot stall polling.
-            .WriteTo.Async(sinks => sinks.Console(formatter, standardErrorFromLevel: LevelAlias.Minimum), MaxWaiting)
-            .CreateLogger();
+        // Write from a background thread and drop events on overflow, so a blocked stderr cannot stall polling.
+        var queue = LoggerSinkConfiguration.CreateSink(to =>
+            to.Async(sinks => sinks.Console(formatter, standardErrorFromLevel: LevelAlias.Minimum), MaxWaiting)
+        );
+        return Configure(level).WriteTo.Sink(new FlushDeadline(queue)).CreateLogger();
     }
 
     public static ITextFormatter CreateFormatter(LogEventLevel level, LogFormat format)
@@ -38,5 +40,20 @@ internal static class LoggingSetup
             .MinimumLevel.Override("Microsoft.Extensions.Hosting.Internal.Host", LogEventLevel.Fatal)
             // If this category is enabled, ASP.NET Core creates an unused trace activity for every request.
             .MinimumLevel.Override("Microsoft.AspNetCore.Hosting.Diagnostics", LevelAlias.Off);
+    }
+
+    /// <summary>Gives up the last flush if the reader of the log has stalled.</summary>
+    private sealed class FlushDeadline(ILogEventSink queue) : ILogEventSink, IDisposable
+    {
+        private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+
+        public void Emit(LogEvent logEvent) => queue.Emit(logEvent);
+
+        public void Dispose()
+        {
+            var flush = new Thread(((IDisposable)queue).Dispose) { IsBackground = true };
+            flush.Start();
+            flush.Join(Limit);
+        }
     }
 }
