@@ -85,7 +85,7 @@ internal static partial class DashboardsCommand
             Directory.CreateDirectory(directory);
             foreach (var (file, text) in texts)
             {
-                File.WriteAllText(Path.Combine(directory, file), text);
+                OutputFile.Write(Path.Combine(directory, file), Encoding.UTF8.GetBytes(text));
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
