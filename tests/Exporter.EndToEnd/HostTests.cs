@@ -42,21 +42,36 @@ public sealed class HostTests
         Assert.Equal(0, await demo.Child.EndAsync(ExporterProcess.Patience, Ct));
     }
 
-    [Fact]
-    public async Task AMemoryLimitThatIsTooLowIsNamedAndEndsTheProcess()
+    /// <summary>By default, the limit's signal ends the process. A shell that ignores it gets an error instead.
+    /// </summary>
+    [Theory, InlineData("true"), InlineData("trap '' XFSZ")]
+    public async Task ALimitOnFileSizeLeavesTheOldRules(string setup)
     {
-        ShippedProgramTests.NeedNative(); // the runtime of the other build crashes when its heap is full
         using var folder = new TempFolder();
-        var file = folder.Write("exporter.yaml", Configure([.. Enumerable.Range(1, 1000).Select(n => $"c{n}")]));
+        var file = Path.Combine(folder.Path, "rules.yaml");
+        await ExporterProcess.RunAsync(["rules", "--drop=TermChurn", $"--output={file}"], Ct);
+        var before = await File.ReadAllTextAsync(file, Ct);
 
-        var (exit, _, error) = await ExporterProcess.RunAsync(
-            [$"--config.file={file}", AnyPort],
-            Ct,
-            [new("DOTNET_GCHeapHardLimit", "1000000")]
+        await using var command = ProgramUnderTest.StartAfter(
+            $"export DOTNET_EnableWriteXorExecute=0; {setup}; ulimit -c 0 -f {before.Length / 2048}",
+            ["rules", "--watchdog", $"--output={file}"]
         );
 
-        Assert.Contains("out of memory: the heap is limited to 16 MiB", error, StringComparison.Ordinal);
-        Assert.Equal(1, exit);
+        Assert.NotEqual(0, await command.EndAsync(ExporterProcess.Patience, Ct));
+        Assert.Contains("written with flags", command.Error, StringComparison.Ordinal);
+        Assert.Equal(before, await File.ReadAllTextAsync(file, Ct));
+    }
+
+    [Theory, InlineData("version -o json"), InlineData("rules"), InlineData("dashboards cluster")]
+    public async Task OutputForProgramsHasNoEscapeSequenceOnATerminal(string arguments)
+    {
+        ExternalTool.Require("script");
+
+        await using var command = ProgramUnderTest.StartOnTerminal(80, arguments.Split(' '), [new("TERM", "xterm")]);
+
+        Assert.Equal(0, await command.EndAsync(ExporterProcess.Patience, Ct));
+        Assert.NotEmpty(command.Output);
+        Assert.DoesNotContain('\u001b', command.Output);
     }
 
     [Fact]

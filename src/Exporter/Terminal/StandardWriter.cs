@@ -22,6 +22,7 @@ internal sealed class StandardWriter(Func<Stream> open, bool isRedirected, bool 
     public static void Install()
     {
         ReserveStandardDescriptors();
+        InitializeWithoutTerminfo();
         Console.SetOut(
             Synchronized(new StandardWriter(Console.OpenStandardOutput, Console.IsOutputRedirected, silent: false))
         );
@@ -58,6 +59,19 @@ internal sealed class StandardWriter(Func<Stream> open, bool isRedirected, bool 
             }
             ReservedHandles.Add(place);
         }
+    }
+
+    /// <summary>At its first write, Console looks up TERM, and switches the keypad of that terminal to application mode
+    /// for good. The escape sequence would also precede JSON.</summary>
+    private static void InitializeWithoutTerminfo()
+    {
+        var terminal = Environment.GetEnvironmentVariable("TERM");
+        Environment.SetEnvironmentVariable("TERM", null);
+        using (var error = Console.OpenStandardError())
+        {
+            error.Write([]);
+        }
+        Environment.SetEnvironmentVariable("TERM", terminal);
     }
 
     private void Try(Action<StreamWriter> write)
