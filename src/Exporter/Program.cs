@@ -9,7 +9,7 @@ using ClustermgrExporter.Commands.Status;
 using ClustermgrExporter.Terminal;
 
 StandardWriter.Install(); // must run before any file is opened and takes descriptor 0, 1 or 2
-MemoryLimit.ExitWhenReached(Fail(ExitCodes.Failed));
+MemoryLimit.Watch(Fail(ExitCodes.Failed));
 using var hangups = new HangupSignals();
 try
 {
@@ -58,7 +58,7 @@ catch (OperationCanceledException)
 {
     return Fail(ExitCodes.Failed);
 }
-catch (Exception e)
+catch (Exception e) when (!Heap.IsExhausted(e)) // MemoryLimit reports that
 {
     ProgramConsole.Error.WriteLine($"a bug in this program; please report it: {e}");
     return Fail(ExitCodes.Failed);

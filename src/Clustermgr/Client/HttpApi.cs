@@ -44,7 +44,9 @@ public static class HttpApi
         return client;
     }
 
-    /// <summary>True for network failures. Any other exception is a bug, and must not be caught.</summary>
+    /// <summary>True for network failures. Any other exception is a fault of this process, and must not be caught.
+    /// </summary>
     public static bool IsFailure(Exception e) =>
-        e is TimeoutException or OperationCanceledException or HttpRequestException or IOException;
+        e is TimeoutException or OperationCanceledException or HttpRequestException or IOException
+        && !Heap.IsExhausted(e);
 }

@@ -1,7 +1,12 @@
+using Clustermgr.Parsing;
+
 namespace Clustermgr.Client;
 
 internal static class ResponseReader
 {
+    /// <summary>Far above the size of a /stat, so that lack of memory is never blamed on a healthy member.</summary>
+    private const int LargeBodyBytes = 256 << 10;
+
     /// <param name="body">Owned by the caller, which reports after a timeout how many bytes arrived.</param>
     /// <returns>A result without timing, whose error text is not sanitized yet.</returns>
     public static async Task<Answer<T>> ReadAsync<T>(
@@ -42,14 +47,14 @@ internal static class ResponseReader
         try
         {
             var stream = await response.Content.ReadAsStreamAsync(ct);
-            var whole = await body.FillAsync(stream, limit, ct);
-            if (!whole && ok)
+            if (!await body.FillAsync(stream, Math.Min(limit, LargeBodyBytes), ct) && ok)
             {
-                return new(Outcome.TooLarge, null, $"the body is larger than {limit} bytes");
+                return await ReadLargeBodyAsync(format, stream, body, limit, ct);
             }
         }
         // If the body of an error response is truncated, the HTTP status still determines the outcome.
-        catch (Exception e) when (e is IOException or HttpRequestException && !ct.IsCancellationRequested)
+        catch (Exception e)
+            when (e is IOException or HttpRequestException && !Heap.IsExhausted(e) && !ct.IsCancellationRequested)
         {
             if (ok)
             {
@@ -57,6 +62,28 @@ internal static class ResponseReader
             }
         }
         return ok ? ReadBody(format, body.Memory) : ReadError(format, response, body.Memory);
+    }
+
+    private static async Task<Answer<T>> ReadLargeBodyAsync<T>(
+        ResponseFormat<T> format,
+        Stream stream,
+        PooledBody body,
+        int limit,
+        CancellationToken ct
+    )
+        where T : class
+    {
+        Heap.IsWorkExpendable = true;
+        try
+        {
+            return body.Length <= limit && await body.FillAsync(stream, limit, ct)
+                ? ReadBody(format, body.Memory)
+                : new(Outcome.TooLarge, null, $"the body is larger than {limit} bytes");
+        }
+        catch (Exception e) when (Heap.IsExhausted(e))
+        {
+            return new(Outcome.TooLarge, null, JsonBody.TooLargeForHeap);
+        }
     }
 
     private static Answer<T> ReadBody<T>(ResponseFormat<T> format, ReadOnlyMemory<byte> utf8)

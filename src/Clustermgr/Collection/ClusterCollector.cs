@@ -62,9 +62,10 @@ public sealed class ClusterCollector(
             var outcome = state.Snapshot.Members[member].Outcome ?? answer.Outcome;
             NotifyCompleted(member, Endpoint.Stat, answer with { Outcome = outcome });
         }
-        catch (Exception) when (!ct.IsCancellationRequested)
+        catch (Exception e) when (!ct.IsCancellationRequested && !Heap.IsExhausted(e))
         {
-            // Record an unexpected exception as a failed poll, so that the member's old values go stale.
+            // Record an unexpected exception as a failed poll, so that the member's old values go stale. Lack of memory
+            // says nothing about the member, and ends the process if it lasts.
             var failure = new Answer<StatReading>(Outcome.Invalid, null, "a bug in this program; see its log");
             state.Apply(before => before.Apply(member, failure with { At = before.At }));
             throw;

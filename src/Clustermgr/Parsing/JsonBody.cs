@@ -1,9 +1,16 @@
 using System.Text.Unicode;
+using Clustermgr.Client;
 
 namespace Clustermgr.Parsing;
 
 internal static class JsonBody
 {
+    public const string TooLargeForHeap = "the body is too large for the exporter's memory limit";
+
+    /// <summary>JsonDocument needs 12 bytes for each token. Its table doubles as it grows, and the pool keeps each
+    /// smaller table.</summary>
+    private const long BytesPerToken = 48;
+
     /// <summary>clustermgr's responses nest only four levels deep, so much deeper JSON is rejected.</summary>
     private static readonly JsonDocumentOptions Options = new() { MaxDepth = 16 };
 
@@ -12,8 +19,9 @@ internal static class JsonBody
     {
         reason =
             utf8.Span.StartsWith("\uFEFF"u8) ? "the body begins with a byte order mark"
-            : Utf8.IsValid(utf8.Span) ? ""
-            : "the body is not UTF-8";
+            : !Utf8.IsValid(utf8.Span) ? "the body is not UTF-8"
+            : FitsHeap(utf8.Span) ? ""
+            : TooLargeForHeap;
         if (reason.Length > 0)
         {
             return null;
@@ -42,6 +50,10 @@ internal static class JsonBody
     public static T? Read<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T> read)
         where T : class
     {
+        if (!FitsHeap(utf8.Span))
+        {
+            return null;
+        }
         try
         {
             using var json = JsonDocument.Parse(utf8);
@@ -71,4 +83,12 @@ internal static class JsonBody
                     : throw new InvalidBodyException("the body is not an object"),
             out reason
         );
+
+    /// <summary>Whether parsing takes a quarter of the heap at most, so that it cannot starve other work.</summary>
+    private static bool FitsHeap(ReadOnlySpan<byte> utf8)
+    {
+        var maxTokens = Heap.LimitBytes / 4 / BytesPerToken;
+        return utf8.Length <= maxTokens
+            || utf8.Count((byte)',') + utf8.Count((byte)':') + (2L * utf8.CountAny("[{"u8)) <= maxTokens;
+    }
 }

@@ -29,7 +29,7 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
             family.Write(this, source);
         }
         // A bug in one metric family must not fail the whole scrape.
-        catch (Exception e) when (fault is not null)
+        catch (Exception e) when (fault is not null && e is not OutOfMemoryException)
         {
             _lines.ResetWrittenCount();
             fault(family.Family.Name, e);

@@ -1,3 +1,5 @@
+using Clustermgr.Client;
+
 namespace ClustermgrExporter.Polling;
 
 /// <summary>Runs work at a fixed interval without drift. Ticks are skipped while the work is still running.</summary>
@@ -21,8 +23,16 @@ internal sealed class PollScheduler(TimeProvider time, ILogger log)
             while (true)
             {
                 var wait = next - time.GetElapsedTime(start);
-                await Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, time, ct);
-                await WorkAsync(work, ct);
+                try
+                {
+                    await Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, time, ct);
+                    await WorkAsync(work, ct);
+                }
+                catch (Exception e) when (Heap.IsExhausted(e))
+                {
+                    // Only this poll is lost. Logging would need memory too.
+                    ct.ThrowIfCancellationRequested();
+                }
                 var late = time.GetElapsedTime(start) - next;
                 next += interval * (1 + Math.Max(0, Math.Floor(late / interval)));
             }
@@ -40,7 +50,8 @@ internal sealed class PollScheduler(TimeProvider time, ILogger log)
         {
             await work(ct);
         }
-        catch (Exception e) when (!(e is OperationCanceledException && ct.IsCancellationRequested))
+        catch (Exception e)
+            when (!(e is OperationCanceledException && ct.IsCancellationRequested) && !Heap.IsExhausted(e))
         {
             log.Error(e, "a poll failed because of a bug in this program; please report it");
         }

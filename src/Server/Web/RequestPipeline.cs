@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Clustermgr.Client;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Web.Authentication;
@@ -58,6 +59,8 @@ internal static class RequestPipeline
                     .Use(
                         static async (context, next) =>
                         {
+                            // Only for reads: the pollers that a reload starts would inherit the value.
+                            Heap.IsWorkExpendable = context.Request.Method is "GET" or "HEAD";
                             try
                             {
                                 await next(context);

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.IO.Hashing;
+using Clustermgr.Client;
 using Microsoft.Net.Http.Headers;
 
 namespace ClustermgrExporter.Web;
@@ -10,6 +11,12 @@ internal sealed class StaticResponse(string type, byte[] bytes)
     /// <summary>Bodies below this size in bytes are not compressed, because they already fit in one packet.</summary>
     private const int MinCompressedBytes = 1024;
 
+    /// <summary>Smaller responses, such as health checks and votes, are sent even while many others are.</summary>
+    private const int MinRejectedBytes = 16 << 10;
+
+    /// <summary>The size of all responses that are being sent. The server holds a copy of each.</summary>
+    private static long BytesInFlight;
+
     private readonly string _hash = Convert.ToHexStringLower(XxHash128.Hash(bytes));
 
     public int Status { get; init; } = StatusCodes.Status200OK;
@@ -17,7 +24,29 @@ internal sealed class StaticResponse(string type, byte[] bytes)
     /// <summary>By default clients revalidate on every request, and get a 304 if the body is unchanged.</summary>
     public string CacheControl { get; init; } = "no-cache";
 
+    /// <summary>Responds with 503 while other responses fill an eighth of the heap.</summary>
     public async Task WriteAsync(HttpContext context)
+    {
+        var others = Interlocked.Add(ref BytesInFlight, bytes.Length) - bytes.Length;
+        try
+        {
+            await (
+                bytes.Length >= MinRejectedBytes && others > Heap.LimitBytes / 8
+                    ? PlainText.WriteAsync(
+                        context,
+                        StatusCodes.Status503ServiceUnavailable,
+                        "too many requests at once for the exporter's memory limit; try again\n"
+                    )
+                    : SendAsync(context)
+            );
+        }
+        finally
+        {
+            Interlocked.Add(ref BytesInFlight, -bytes.Length);
+        }
+    }
+
+    private async Task SendAsync(HttpContext context)
     {
         var request = context.Request;
         var response = context.Response;
