@@ -149,6 +149,11 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                     + $"shardnodes in {First.Idc}, every five minutes";
             }
         }
+        else if (survey.Analysis.Services.Hosts.Find(First.Host) is { Probes.MayBeHung: true })
+        {
+            return $"{First.Host} may only be hung: through proxy_url, a timeout does not prove that its host is off. "
+                + "Check the host first, and restart the blobnode if it runs";
+        }
         else if (
             survey.Analysis.Services.Hosts.Find(First.Host) is var host
             && host is not { Liveness: Liveness.Unverified or Liveness.Unknown or Liveness.Retired }

@@ -28,6 +28,42 @@ public sealed class ProbeClientTests
         Assert.Equal(expected, await ProbeAsync(transport));
     }
 
+    /// <summary>For https, the proxy's status is the response to CONNECT.</summary>
+    [Theory]
+    [InlineData("http", 504, true)]
+    [InlineData("https", 504, true)]
+    [InlineData("http", 503, false)]
+    [InlineData("https", 503, false)]
+    public async Task ProcessMayBeHungOnlyIfTheProxyReportsATimeout(string scheme, int status, bool mayBeHung)
+    {
+        await using var server = new RawServer(async connection =>
+        {
+            await connection.RequestAsync();
+            await connection.SendAsync(RawServer.Response(status, ""));
+        });
+        var proxy = new HttpProxy(server.Url);
+        using var transport = MemberTransport.Create(null, new NameResolver(), proxy);
+        var client = new ProbeClient(
+            transport,
+            new()
+            {
+                Name = "prod",
+                Members = [],
+                Proxy = proxy,
+            },
+            Timeout.InfiniteTimeSpan,
+            TimeProvider.System
+        );
+
+        var result = await client.ProbeAsync(
+            new($"{scheme}://127.0.0.1:8889"),
+            listsDisks: true,
+            TestContext.Current.CancellationToken
+        );
+
+        Assert.Equal((ProbeOutcome.Unreachable, mayBeHung), (result.Outcome, result.MayBeHung));
+    }
+
     private static async Task<ProbeOutcome?> ProbeAsync(HttpMessageHandler transport)
     {
         var client = new ProbeClient(

@@ -69,6 +69,7 @@ public sealed class ProbeClient(
                         || TransportFailure.FromException(e, url.Scheme).Outcome == Outcome.Dns => FailedLocally(
                     "their host names do not resolve"
                 ),
+                TimeoutException or HttpRequestException { StatusCode: HttpStatusCode.GatewayTimeout } => TimedOut(),
                 _ => new(ProbeOutcome.Unreachable),
             };
         }
@@ -80,7 +81,8 @@ public sealed class ProbeClient(
             return (int)response.StatusCode switch
             {
                 407 => FailedLocally("the proxy in proxy_url rejects the credentials"),
-                >= 502 and <= 504 => new(ProbeOutcome.Unreachable),
+                502 or 503 => new(ProbeOutcome.Unreachable),
+                504 => TimedOut(),
                 // CubeFS rejects a token with an empty 403 and never sends HTML, so anything else is another server.
                 403 when type is null && response.Content.Headers.ContentLength is null or 0 => new(
                     ProbeOutcome.Answers
@@ -234,6 +236,8 @@ public sealed class ProbeClient(
             return null;
         }
     }
+
+    private ProbeResult TimedOut() => new(ProbeOutcome.Unreachable) { MayBeHung = cluster.Proxy is not null };
 
     private static ProbeResult FailedLocally(string reason) => new(ProbeOutcome.LocalFailure) { LocalReason = reason };
 

@@ -34,6 +34,9 @@ public sealed record ProbeHistory
 
     public string? LocalReason { get; private init; }
 
+    /// <summary>Whether a probe since the last response timed out behind the proxy of proxy_url.</summary>
+    public bool MayBeHung { get; private init; }
+
     /// <summary>True after a first failed probe, until the next probe confirms or clears the failure.</summary>
     public bool IsUndecided => Last is not (null or ProbeOutcome.Answers) && Verdict is null or ProbeOutcome.Answers;
 
@@ -60,7 +63,7 @@ public sealed record ProbeHistory
         }
         if (Last is null or ProbeOutcome.Answers)
         {
-            return this with { Last = result.Outcome };
+            return this with { Last = result.Outcome, MayBeHung = result.MayBeHung };
         }
         // A hung process stops accepting connections once its backlog is full.
         var isStillHung = Verdict == ProbeOutcome.Hung && result.Outcome == ProbeOutcome.Unreachable;
@@ -69,6 +72,7 @@ public sealed record ProbeHistory
             Last = result.Outcome,
             Verdict = isStillHung ? ProbeOutcome.Hung : result.Outcome,
             Since = IsUndecided ? at : Since,
+            MayBeHung = MayBeHung || result.MayBeHung,
             LocalReason = result.LocalReason,
             Latency = result.Outcome == ProbeOutcome.Refused ? default : Latency,
         };

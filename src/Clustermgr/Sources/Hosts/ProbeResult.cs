@@ -10,5 +10,9 @@ public sealed record ProbeResult(ProbeOutcome Outcome, TimeSpan Took = default)
 
     public bool WasLate { get; init; }
 
+    /// <summary>Whether the probe timed out behind the proxy of proxy_url, where a hung process looks like a host that
+    /// is off.</summary>
+    public bool MayBeHung { get; init; }
+
     public string? LocalReason { get; init; }
 }
