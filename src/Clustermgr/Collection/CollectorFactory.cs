@@ -38,6 +38,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
                 .Members.Select(member => member.Url.Host)
                 .Concat(cluster.Sources.Select(source => source.Name))
                 .Any(MemberUrl.IsInKubernetes),
+            UsesHttpProxy = cluster.Proxy is not null,
             Labels = cluster.Labels,
         };
         var start = ClusterSnapshot.CreateInitial(

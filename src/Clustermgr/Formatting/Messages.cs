@@ -64,6 +64,12 @@ public static class Messages
             Gist = MemberHostUnreachable(members),
         };
 
+    public static Message HungOrUnreachableMemberBlocks(string members) =>
+        Of($"{members} is hung or unreachable, and blocks heartbeats") with
+        {
+            Gist = HungOrUnreachable(members),
+        };
+
     public static Message RemovedProcessRuns(string members) =>
         Of($"{members} was removed, and its process still runs");
 
@@ -99,6 +105,8 @@ public static class Messages
     public static Message MemberHostUnreachable(string member) => Of($"host {member} is unreachable");
 
     public static Message Hangs(string name) => Of($"{name} is hung");
+
+    public static Message HungOrUnreachable(string name) => Of($"{name} is hung or unreachable");
 
     public static Message Partitioned(string member) => Of($"{member} is partitioned from the other members");
 
@@ -282,6 +290,9 @@ public static class Messages
 
     public static Message PowerMember(Message names) => Of($"Check power and network of host {names}.");
 
+    public static Message RestartOrPowerMember(Message names) =>
+        Of($"Restart clustermgr on {names}. If the host is unreachable, check its power and network.");
+
     public static Message ConnectMember(Message name) =>
         Of($"Restore connectivity between {name} and the other members.");
 
@@ -356,6 +367,9 @@ public static class Messages
         Of($"Only if it exits at startup: start the Kafka brokers, then start it again.");
 
     public static Message PowerHost(Message names) => Of($"Check power and network of {names}.");
+
+    public static Message PowerOrRestartHost(Message names) =>
+        Of($"Check power and network of {names}. If the host is up, restart the process.");
 
     public static Message ConnectHost(Message names) => Of($"Check the firewall and network of {names}.");
 

@@ -18,6 +18,9 @@ public sealed record AnalysisSettings : PollSettings
     /// <summary>Whether the members have the DNS names of Kubernetes pods.</summary>
     public bool RunsInPods { get; init; }
 
+    /// <summary>Whether requests go through the proxy of proxy_url, which hides why a member fails.</summary>
+    public bool UsesHttpProxy { get; init; }
+
     public string CommandFlags { get; init; } = "";
 
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =

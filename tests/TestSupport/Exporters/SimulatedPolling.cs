@@ -21,17 +21,25 @@ public abstract class SimulatedPolling : IDisposable
         SimulatorOptions options,
         bool scans = false,
         Func<string, string?>? instead = null,
-        Action<SimulatedCluster>? prepare = null
+        Action<SimulatedCluster>? prepare = null,
+        Func<HttpMessageHandler, HttpMessageHandler>? proxy = null
     )
     {
         Cluster = new(options, Clock);
         prepare?.Invoke(Cluster);
-        Network = new(new SimulatorHandler([Cluster], Clock)) { Instead = instead ?? (_ => null) };
+        var direct = new SimulatorHandler([Cluster], Clock);
+        Network = new(proxy?.Invoke(direct) ?? direct) { Instead = instead ?? (_ => null) };
         Polled = new PollingFixture(transport: _ => new Borrowed(Network), clock: Clock)
         {
             Config = new()
             {
-                Clusters = [StatusCliFixture.Config(Cluster)],
+                Clusters =
+                [
+                    StatusCliFixture.Config(Cluster) with
+                    {
+                        Proxy = proxy is null ? null : new(ForwardProxy.Url),
+                    },
+                ],
                 VolumeScanInterval = TimeSpan.FromMinutes(scans ? 1 : 0),
             },
         }.Start();

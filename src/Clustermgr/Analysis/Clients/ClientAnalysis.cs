@@ -278,6 +278,7 @@ public sealed record ClientAnalysis(
                 {
                     Obstacle = obstacle,
                     Where = [.. storage.Raft.Members.Where(isAtFault).Select(member => member.Name)],
+                    MayBeHung = storage.Raft.Members.Where(isAtFault).Any(member => member.MayBeHung),
                 }
                 : null;
     }

@@ -26,6 +26,9 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// <summary>True for reads without a proxy, which work for the volumes that an access service has cached.</summary>
     internal bool NeedsCache { get; init; }
 
+    /// <inheritdoc cref="Members.MemberHealth.MayBeHung"/>
+    internal bool MayBeHung { get; init; }
+
     /// <summary>Whether requests fail, and the members show no reason.</summary>
     public bool IsUnexplained => Obstacle is WriteObstacle.Canary or WriteObstacle.Requests;
 
@@ -62,6 +65,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
             null or WriteObstacle.Canary or WriteObstacle.Requests => null,
             WriteObstacle.NoQuorum => Messages.NoQuorum,
             WriteObstacle.Hangs => Messages.HungMemberBlocks(JoinedWhere),
+            WriteObstacle.Vanished when MayBeHung => Messages.HungOrUnreachableMemberBlocks(JoinedWhere),
             WriteObstacle.Vanished => Messages.UnreachableMemberBlocks(JoinedWhere),
             WriteObstacle.CutOff => Messages.Partitioned(JoinedWhere),
             WriteObstacle.Removed => Messages.RemovedProcessRuns(JoinedWhere),

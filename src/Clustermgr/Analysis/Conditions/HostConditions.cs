@@ -39,6 +39,7 @@ internal static class HostConditions
         {
             Liveness.Down => Messages.IsDown(name),
             Liveness.Hung => Messages.Hangs(name),
+            Liveness.HostDown when host.Probes.MayBeHung => Messages.HungOrUnreachable(name),
             Liveness.HostDown => Messages.IsUnreachable(name),
             Liveness.NotAccepting => Messages.AcceptsNoConnections(name),
             Liveness.Starting => Messages.IsStarting(name),

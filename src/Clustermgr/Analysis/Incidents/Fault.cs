@@ -21,6 +21,9 @@ internal sealed record Fault(Message What, params ImmutableArray<RemediationStep
     /// <summary>Ever shorter forms of <see cref="What"/>, for a title that would be too long.</summary>
     public ImmutableArray<Message> Shorter { get; init; } = [];
 
+    /// <summary>Replaces <see cref="Cause.Never"/>; null to keep it.</summary>
+    public Message? Never { get; init; }
+
     public bool IsOver { get; init; }
 
     /// <summary>A sentence that qualifies the diagnosis, such as the age of its evidence.</summary>

@@ -231,7 +231,15 @@ internal static class HostCauses
             ];
 
     private static IEnumerable<RemediationStep> Step(RemediationAction action, List<HostState> hosts) =>
-        hosts.Count == 0 ? [] : [new(action, [.. hosts.Select(host => host.Name)])];
+        hosts.Count == 0
+            ? []
+            :
+            [
+                new(action, [.. hosts.Select(host => host.Name)])
+                {
+                    MayBeHung = hosts.Exists(host => host.Probes.MayBeHung),
+                },
+            ];
 
     private static Message Describe(List<HostState> hosts)
     {

@@ -175,7 +175,7 @@ public static class IncidentFinder
             analysis.Snapshot.Settings.RunsInPods
                 ? [.. fault.Remediation.Select(step => step with { IsInPod = true })]
                 : fault.Remediation,
-            fault.IsOver ? null : cause.Never,
+            fault.IsOver ? null : fault.Never ?? cause.Never,
             fault.IsOver ? null
                 : cause.IsProbed
                 && clients.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes

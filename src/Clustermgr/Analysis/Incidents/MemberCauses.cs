@@ -139,7 +139,14 @@ internal static class MemberCauses
         from member in analysis.Raft.Members
         where
             member.IsHostDown && member.BlocksHeartbeats == blocksHeartbeats && (blocksHeartbeats || !member.IsRetired)
-        select Of(analysis.Raft, member, Messages.MemberHostUnreachable(member.Name), Revive([member]));
+        let what = member.MayBeHung
+            ? Messages.HungOrUnreachable(member.Name)
+            : Messages.MemberHostUnreachable(member.Name)
+        select Of(analysis.Raft, member, what, Revive([member])) with
+        {
+            // Blobnodes that wait for a hung member do not recover by themselves.
+            Never = member.MayBeHung ? Messages.NeverTouchHealthyBlobnodes : null,
+        };
 
     /// <summary>The remediation stops a partitioned member only if the others keep the quorum without it.</summary>
     public static IEnumerable<Fault> FindPartitioned(ConditionAnalysis analysis) =>
@@ -355,7 +362,10 @@ internal static class MemberCauses
         [
             new(RemediationAction.StopMember, Names(members.Where(member => member.Http == HttpState.Hung))),
             new(RemediationAction.StartMember, Names([.. needed[HttpState.Refused], .. needed[HttpState.Hung]])),
-            new(RemediationAction.PowerMember, Names(needed[HttpState.Unreachable])),
+            new(RemediationAction.PowerMember, Names(needed[HttpState.Unreachable]))
+            {
+                MayBeHung = needed[HttpState.Unreachable].Any(member => member.MayBeHung),
+            },
             .. needed[HttpState.Failing]
                 .GroupBy(member => member.Record.Outcome == Outcome.Tls ? member.Record.Detail : null)
                 .Select(same => new RemediationStep(RemediationAction.ReachMember, Names(same))

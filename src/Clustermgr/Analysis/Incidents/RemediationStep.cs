@@ -16,6 +16,9 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     internal string? TlsFailure { get; init; }
     internal bool KeepsFailing { get; init; }
 
+    /// <summary>Whether a target that seems unreachable may only be hung, so that a restart would help.</summary>
+    internal bool MayBeHung { get; init; }
+
     /// <summary>Whether all members are read-only. Since June 2026, that can come from a key which overrides their
     /// files.</summary>
     internal bool IsClusterWide { get; init; }
@@ -49,6 +52,8 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.RestartBlobnode
             or RemediationAction.RestartProxy
             or RemediationAction.RestartScheduler when IsFallback => Messages.RestartIfRunning(Names),
+            RemediationAction.PowerMember when MayBeHung => Messages.RestartOrPowerMember(Names),
+            RemediationAction.PowerHost when MayBeHung => Messages.PowerOrRestartHost(Names),
             RemediationAction.PowerMember or RemediationAction.PowerHost when IsInPod => Messages.CheckPod(Names),
             RemediationAction.ListMembers when Targets.IsEmpty => Messages.ListOwnAddresses,
             RemediationAction.ListMembers => Messages.ListMembers(Names),

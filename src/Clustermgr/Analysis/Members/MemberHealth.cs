@@ -1,5 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Members;
@@ -35,6 +36,10 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     /// <summary>Whether the member's host is unreachable for both the exporter and the other members.</summary>
     public bool IsHostDown => this is { Http: HttpState.Unreachable, Raft: RaftStanding.Unreachable };
 
+    /// <summary>Whether the member counts as unreachable behind an HTTP proxy, where a hung process looks like a host
+    /// that is off.</summary>
+    public bool MayBeHung { get; private init; }
+
     public bool IsPresent => Record.Up && Raft != RaftStanding.Partitioned;
 
     /// <summary>Whether the member with this node id is down or partitioned. An unmatched id counts as down if a
@@ -49,6 +54,11 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
 
     internal static MemberHealth Decide(LeaderView view, MemberRecord member)
     {
+        if (DecideBehindProxy(view, member) is { } hidden)
+        {
+            return hidden;
+        }
+
         var (snapshot, http) = (view.Snapshot, DecideHttp(member));
         var lastSeen = member.LastRespondedAt > member.Since ? member.LastRespondedAt : member.Since;
         return new(member, http, DecideRaft(view, member))
@@ -58,6 +68,39 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
                 http == HttpState.Hung
                 || (http == HttpState.Unreachable && snapshot.At - lastSeen < Thresholds.HeartbeatTcpTimeout),
         };
+    }
+
+    /// <summary>Returns the state of a member that fails behind an HTTP proxy, and that the leader cannot reach either;
+    /// otherwise null. A proxy returns the same error for a stopped process as for a host that is off. Only the latter
+    /// blocks heartbeats, so such an error counts only while running hosts expire.</summary>
+    private static MemberHealth? DecideBehindProxy(LeaderView view, MemberRecord member)
+    {
+        var snapshot = view.Snapshot;
+        if (
+            !snapshot.Settings.UsesHttpProxy
+            || member.Outcome is not (Outcome.Timeout or Outcome.HttpError or Outcome.Refused)
+            || view.Leader is not { Up: true }
+            || !IsUnreachableForPeers(view, member)
+        )
+        {
+            return null;
+        }
+
+        var isRecent = snapshot.At - member.Since < Thresholds.HeartbeatTcpTimeout;
+        var doRunningHostsExpire = snapshot.Hosts.Suspects.Any(host =>
+            host.Probes.Verdict == ProbeOutcome.Answers
+            && host.ExpiredSince > host.Probes.Since
+            && host.ExpiredSince > member.Since
+        );
+        return member.Outcome == Outcome.Timeout || (isRecent && doRunningHostsExpire)
+            ? new(member, HttpState.Unreachable, RaftStanding.Unreachable)
+            {
+                IsRetired = IsUnlistedAndStopped(snapshot, member),
+                MayBeHung = true,
+                // Unlike a host that is off, a hung member never stops blocking heartbeats.
+                MayBlockHeartbeats = isRecent || doRunningHostsExpire,
+            }
+            : null;
     }
 
     private static HttpState DecideHttp(MemberRecord member) =>
