@@ -104,17 +104,75 @@ public sealed class LeaderEligibilityTests
     }
 
     [Theory]
-    [InlineData(100, 1, false)] // the follower answered before the five new volumes
-    [InlineData(99, 1, true)]
+    [InlineData(100, 10, false)] // the follower answered before the five new volumes
+    [InlineData(99, 10, true)]
+    [InlineData(100, 1, true)] // one log entry cannot create five volumes
+    [InlineData(95, 20, false)] // the follower is more than one poll behind
     [InlineData(104, 0, true)] // the follower has applied the same log
     public void NewVolumesExcuseAtMostTheirOwnNumber(long volumes, int behind, bool differs)
     {
         var snapshot = Healthy()
             .Says(0, Leader(1, 5, [1, 2, 3], 2000) with { Volumes = new() { Total = 100 } })
-            .Says(0, Leader(1, 5, [1, 2, 3], 2005) with { Volumes = new() { Total = 105 } })
-            .Says(1, Follower(2, 5, 1, 2005 - (ulong)behind) with { Volumes = new() { Total = volumes } });
+            .Says(0, Leader(1, 5, [1, 2, 3], 2010) with { Volumes = new() { Total = 105 } })
+            .Says(1, Follower(2, 5, 1, 2010 - (ulong)behind) with { Volumes = new() { Total = volumes } });
 
         Assert.Equal(differs, Find(snapshot, snapshot.Members[1]) is not null);
+    }
+
+    [Theory]
+    [InlineData(0.005, 0.5)]
+    [InlineData(0.5, 0.005)]
+    public void HealthyFollowerNeverDiffersWhileTheClusterGrows(double leaderTakes, double followerTakes) =>
+        Assert.All(
+            Grow(leaderTakes, followerTakes, lacking: 0),
+            analysis =>
+            {
+                Assert.False(analysis.Diagnosis.Holds(ConditionKind.MemberDiffers));
+                Assert.All(analysis.Raft.SafeToRestart, isSafe => Assert.True(isSafe));
+                Assert.Null(analysis.Raft.Peers[1].IneligibleReason);
+            }
+        );
+
+    [Theory]
+    [InlineData(0.005, 0.5)]
+    [InlineData(0.5, 0.005)]
+    public void FollowerThatLacksVolumesAlwaysDiffersWhileTheClusterGrows(double leaderTakes, double followerTakes) =>
+        Assert.All(
+            Grow(leaderTakes, followerTakes, lacking: 39),
+            analysis =>
+            {
+                Assert.Matches(
+                    @"^b knows (\d+10 volumes, and the leader \d+50|\d+60 volumes, and the leader \d+00),",
+                    Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberDiffers)).Text
+                );
+                Assert.NotNull(analysis.Raft.Peers[1].IneligibleReason);
+            }
+        );
+
+    /// <summary>The analysis after each response, from the third round on. Ten volumes are created a second, with two
+    /// log entries each, and member b applies them 0.1 s late.</summary>
+    private static IEnumerable<ClusterAnalysis> Grow(double leaderTakes, double followerTakes, int lacking)
+    {
+        var snapshot = Healthy();
+        double[] takes = [leaderTakes, followerTakes, leaderTakes];
+        for (var second = 5; second <= 25; second += 5)
+        {
+            foreach (var index in Enumerable.Range(0, 3).OrderBy(index => takes[index]))
+            {
+                var volumes = 1000 + (second * 10) - (index == 1 ? 1 : 0);
+                var log = 2 * (ulong)volumes;
+                var reading =
+                    index == 0
+                        ? Leader(1, 5, [Peer(1, match: log), Peer(2, match: log), Peer(3, match: log)], log)
+                        : Follower((ulong)index + 1, 5, 1, log);
+                reading = reading with { Volumes = new() { Total = volumes - (index == 1 ? lacking : 0) } };
+                snapshot = snapshot.Says(index, reading, second + takes[index], takes[index]);
+                if (second >= 15)
+                {
+                    yield return ClusterAnalysis.FromSnapshot(snapshot);
+                }
+            }
+        }
     }
 
     private static string? Find(ClusterSnapshot snapshot, MemberRecord member) =>

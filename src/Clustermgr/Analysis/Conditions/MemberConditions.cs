@@ -75,12 +75,16 @@ internal static class MemberConditions
                         ? LeaderEligibility.CountsOtherVolumes(snapshot, leader, member)
                         : null,
                 member =>
+                {
+                    var (known, own) = LeaderEligibility.FindCountsOfOneRound(leader!, member)!.Value;
+                    return
                     [
-                        $"{member.Name} knows {member.Reading!.Volumes!.Total} volumes, and the leader "
-                            + $"{leader!.Reading!.Volumes!.Total}, although it has applied the same log.",
+                        $"{member.Name} knows {own.Total} volumes, and the leader {known.Total}, although it has "
+                            + "applied the same log.",
                         "It must not become leader: remove it, and add it again under a new id, with empty metadata "
                             + "directories.",
-                    ]
+                    ];
+                }
             ),
             .. FindMembers(
                 ConditionKind.TransferStuck,

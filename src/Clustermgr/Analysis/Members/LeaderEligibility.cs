@@ -36,13 +36,31 @@ public static class LeaderEligibility
     /// <summary>Whether a caught-up member reports a different volume total than the leader. Allocatable volumes are
     /// not compared, because only the leader recounts them.</summary>
     public static bool CountsOtherVolumes(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
-        leader is { Up: true, Reading: { Volumes.Total: { } known, Raft.Applied: { } applied } }
-        && member is { Up: true, Reading: { Volumes.Total: { } own, Raft.Applied: { } reached } }
-        // The response with the longer log can include volumes that were created after the other response.
-        && (
-            known - own > (applied > reached ? leader.NewVolumes : 0)
-            || own - known > (reached > applied ? member.NewVolumes : 0)
-        )
-        && reached + Thresholds.CaughtUpLagEntries > applied
+        leader is { Up: true }
+        && FindCountsOfOneRound(leader, member) is var (known, own)
+        && (known.Exceeds(own) || own.Exceeds(known))
+        && own.Applied + Thresholds.CaughtUpLagEntries > known.Applied
         && Leadership.NamesCurrentLeader(snapshot, member);
+
+    /// <summary>The latest counts that were requested together. Members respond one after the other, so the faster one
+    /// is a round ahead until the slower one has responded.</summary>
+    internal static (VolumeCount Leader, VolumeCount Member)? FindCountsOfOneRound(
+        MemberRecord leader,
+        MemberRecord member
+    )
+    {
+        if (leader.VolumeCount is not { } known || member.VolumeCount is not { } own)
+        {
+            return null;
+        }
+        return (
+            FindNearest(known, leader.PreviousVolumeCount, own),
+            FindNearest(own, member.PreviousVolumeCount, known)
+        );
+
+        static VolumeCount FindNearest(VolumeCount latest, VolumeCount? previous, VolumeCount other) =>
+            previous is not null && other.RequestedAt - previous.RequestedAt < latest.RequestedAt - other.RequestedAt
+                ? previous
+                : latest;
+    }
 }

@@ -73,8 +73,10 @@ public sealed record MemberRecord
 
     public bool HadSpace { get; init; }
 
-    /// <summary>How many volumes the member has gained since the previous poll.</summary>
-    public long NewVolumes { get; init; }
+    public VolumeCount? VolumeCount { get; init; }
+
+    /// <summary>Kept for the comparison with members that have not responded in this round yet.</summary>
+    public VolumeCount? PreviousVolumeCount { get; init; }
 
     /// <summary>When the applied index stopped advancing despite a backlog; null while there is no backlog.</summary>
     public DateTimeOffset? NotAppliedSince { get; init; }

@@ -111,6 +111,7 @@ public static class StatUpdates
         var changed = leader != 0 && member.LastLeader is { } last && last != leader;
         var hasBacklog = reading.Raft.Commit > reading.Raft.Applied;
         var isUnchanged = reading.Raft.Applied == member.Reading?.Raft.Applied;
+        var volumes = member.Reading is null ? null : member.VolumeCount;
         return member with
         {
             Reading = reading,
@@ -123,7 +124,8 @@ public static class StatUpdates
             LeaderChanges = member.LeaderChanges + (changed ? 1 : 0),
             NoSpaceSince = reading.Blobnodes?.Writable is <= 0 ? member.NoSpaceSince ?? requestedAt : null,
             HadSpace = member.HadSpace || reading.Blobnodes?.Writable is > 0,
-            NewVolumes = Math.Max(0, reading.Volumes?.Total - member.Reading?.Volumes?.Total ?? 0),
+            VolumeCount = VolumeCount.From(reading, requestedAt, volumes),
+            PreviousVolumeCount = volumes,
             NotAppliedSince =
                 !hasBacklog ? null
                 : isUnchanged ? member.NotAppliedSince ?? requestedAt

@@ -65,6 +65,29 @@ public sealed class GuardTests
     public void LeaderTransferGuardDependsOnTheHealthOfTheTarget(string cluster, ulong peer, string expected) =>
         Assert.Equal(expected, Classify(LeaderGuards.Transfer(ClusterDiagram.Cluster(cluster), peer)));
 
+    [Theory, InlineData(0, false), InlineData(39, true)]
+    public void LeaderTransferInAGrowingClusterIsRefusedOnlyIfTheTargetLacksVolumes(int lacking, bool isRefused)
+    {
+        var snapshot = Cluster.Healthy();
+        foreach (var (at, log, volumes) in new[] { (5, 100UL, 100), (10, 200UL, 150) })
+        {
+            snapshot = snapshot
+                .Says(0, Cluster.Leader(1, 5, [1, 2, 3], log) with { Volumes = new() { Total = volumes } }, at)
+                .Says(
+                    1,
+                    Cluster.Follower(2, 5, 1, log - 2) with
+                    {
+                        Volumes = new() { Total = volumes - 1 - lacking },
+                    },
+                    at
+                );
+        }
+
+        var objections = LeaderGuards.Transfer(ClusterAnalysis.FromSnapshot(snapshot), 2).Objections;
+
+        Assert.Equal(isRefused, objections.Any(objection => !objection.Forcible));
+    }
+
     [Fact]
     public void LeaderTransferGuardObjectsWhenTheLagOfTheTargetIsUnknown()
     {
