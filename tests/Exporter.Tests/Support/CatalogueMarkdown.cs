@@ -69,6 +69,9 @@ internal static class CatalogueMarkdown
             *stale*, and the series disappears. Task switches, disks, services and schedulers are polled at their own
             intervals. Their series become stale after `stale_after` such intervals.
 
+            **Aggregate the gauges of space, disks and volumes with `max`.** If a firewall keeps the sidecars from
+            each other, two of them export these gauges, and `sum` counts the cluster twice.
+
             | term | meaning |
             |---|---|
             | member, peer | A clustermgr process. The leader calls the members its peers. |
