@@ -546,11 +546,17 @@
       summary: 'an exporter has a problem of its own: {{ $labels.problem }}'
       description: '{{ range printf "topk(3, last_over_time(clustermgr_exporter_problem_info{problem=%q}[1m]))" $labels.problem | query | sortByLabel "reason" }}{{ with .Labels.instance }}{{ . }}: {{ end }}{{ .Labels.reason }}. {{ end }}The clusters are not affected.'
 
+  # A short-lived certificate is due only in the last fifth of its lifetime, if the exporter reports that lifetime.
   - alert: ClustermgrExporterCertificateExpires
     expr: |
       min by (instance, file) (last_over_time(clustermgr_exporter_client_certificate_expiry_timestamp_seconds[1m])
         or last_over_time(clustermgr_exporter_certificate_expiry_timestamp_seconds[1m])) - time() < 14 # threshold: days
         * 86400
+      unless on (instance, file) min by (instance, file) (
+        last_over_time(clustermgr_exporter_client_certificate_expiry_timestamp_seconds[1m])
+          - last_over_time(clustermgr_exporter_client_certificate_lifetime_seconds[1m]) / 5
+        or last_over_time(clustermgr_exporter_certificate_expiry_timestamp_seconds[1m])
+          - last_over_time(clustermgr_exporter_certificate_lifetime_seconds[1m]) / 5) > time()
     for: 10m
     labels: { severity: ticket, cluster: all clusters }
     annotations:

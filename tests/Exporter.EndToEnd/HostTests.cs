@@ -75,7 +75,7 @@ public sealed class HostTests
     }
 
     [Fact]
-    public async Task AClientCertificateThatExpiresIsExposedAndDoctorWarns()
+    public async Task AClientCertificateIsExposedAndCheckedByDoctor()
     {
         using var folder = new TempFolder();
         using var authority = new Certificates();
@@ -101,7 +101,12 @@ public sealed class HostTests
             page,
             StringComparison.Ordinal
         );
-        Assert.Matches("warning +certificate +.*own.crt is valid until", output);
+        Assert.Contains(
+            $$"""client_certificate_lifetime_seconds{file="{{folder.Path}}/own.crt"} 172800""",
+            page,
+            StringComparison.Ordinal
+        );
+        Assert.Matches("ok +certificate +.*own.crt is valid until", output);
     }
 
     [Fact]

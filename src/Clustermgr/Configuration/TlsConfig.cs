@@ -13,6 +13,6 @@ public sealed record TlsConfig(
     /// change.</summary>
     public string Digest { get; init; } = "";
 
-    /// <summary>When the client certificate expires; null if there is none.</summary>
-    public DateTimeOffset? ExpiresAt { get; init; }
+    /// <summary>The validity of the client certificate; null if there is none.</summary>
+    public CertificateValidity? Validity { get; init; }
 }

@@ -3,7 +3,7 @@ using Clustermgr.Configuration;
 namespace ClustermgrExporter.Configuration;
 
 /// <summary>A certificate that the exporter presents to a member, an access service or an Alertmanager.</summary>
-internal sealed record ClientCertificate(string File, DateTimeOffset ExpiresAt)
+internal sealed record ClientCertificate(string File, CertificateValidity Validity)
 {
     public static ImmutableArray<ClientCertificate> FindAll(ExporterConfig config, AlertingConfig? alerting) =>
         [
@@ -11,7 +11,7 @@ internal sealed record ClientCertificate(string File, DateTimeOffset ExpiresAt)
                 .Clusters.SelectMany(cluster => new[] { cluster.Tls, cluster.Canary?.Tls })
                 .Concat(alerting?.Alertmanagers.Select(alertmanager => alertmanager.Tls) ?? [])
                 .Select(tls =>
-                    tls is { CertFile: { } file, ExpiresAt: { } at } ? new ClientCertificate(file, at) : null
+                    tls is { CertFile: { } file, Validity: { } validity } ? new ClientCertificate(file, validity) : null
                 )
                 .OfType<ClientCertificate>()
                 .DistinctBy(certificate => certificate.File),

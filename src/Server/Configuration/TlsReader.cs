@@ -20,7 +20,7 @@ internal static class TlsReader
             TlsFiles.ReadCertificates(tls, "ca_file", ca);
             config = config with
             {
-                ExpiresAt = TlsFiles.ReadPair(tls, cert, key)?.Own.NotAfter.ToUniversalTime(),
+                Validity = TlsFiles.ReadPair(tls, cert, key) is { } pair ? CertificateValidity.From(pair.Own) : null,
                 Digest = TlsFiles.Hash(ca) + TlsFiles.Hash(cert) + TlsFiles.Hash(key),
             };
         }

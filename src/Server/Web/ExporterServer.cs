@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Web.Authentication;
@@ -82,7 +83,8 @@ internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
                 app.Services.GetRequiredService<WebEndpoints>(),
                 app.Services.GetRequiredService<ExporterTelemetry>()
             );
-            telemetry.CertificateExpiry = () => access.Config.Tls?.Certificate.TargetCertificate.NotAfter;
+            telemetry.Certificate = () =>
+                access.Config.Tls is { } tls ? CertificateValidity.From(tls.Certificate.TargetCertificate) : null;
             RequestPipeline.Configure(app, site, telemetry, log, access, options.RoutePrefix);
             await site.WarmUpMetricsAsync();
             await app.StartAsync();

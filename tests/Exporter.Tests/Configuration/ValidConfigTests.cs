@@ -114,10 +114,10 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
             tls with
             {
                 Digest = "",
-                ExpiresAt = null,
+                Validity = null,
             }
         );
-        Assert.Equal(2036, tls.ExpiresAt?.Year);
+        Assert.Equal(2036, tls.Validity?.ExpiresAt.Year);
     }
 
     [Fact]

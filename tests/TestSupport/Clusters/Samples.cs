@@ -231,7 +231,10 @@ internal static class Samples
                 ) with
                 {
                     NamesFailing = 1,
-                    ClientCertificates = [new("/etc/clustermgr-exporter/client.crt", Now.AddDays(30))],
+                    ClientCertificates =
+                    [
+                        new("/etc/clustermgr-exporter/client.crt", new(Now.AddDays(30), TimeSpan.FromDays(90))),
+                    ],
                     Share = new(1, 3, 50),
                 },
             () => Process
@@ -239,7 +242,7 @@ internal static class Samples
         telemetry.Url = "https://mon.example.com/clustermgr";
         telemetry.RulesVersion = 2;
         telemetry.FindProblems = () => [("storage", "history.jsonl cannot be read")];
-        telemetry.CertificateExpiry = () => Now.AddDays(30);
+        telemetry.Certificate = () => new(Now.AddDays(30), TimeSpan.FromDays(365));
         telemetry.RecordScrape(Now.AddSeconds(-15));
         telemetry.RecordRequest(Ended(Endpoint.Stat, Outcome.Ok, TimeSpan.FromMilliseconds(4)));
         telemetry.RecordRequest(Ended(Endpoint.Config, Outcome.ReadIndex, TimeSpan.FromSeconds(9)));

@@ -72,7 +72,7 @@ internal sealed class SimulatedExporter
     public string? StorageProblem { get; set; }
 
     /// <summary>The expiry of the exporter's own TLS certificate, or null if it does not use TLS.</summary>
-    public DateTimeOffset? CertificateExpiresAt { get; set; }
+    public CertificateValidity? Certificate { get; set; }
 
     /// <summary>The exporter's shard of the clusters, or null if it is not sharded.</summary>
     public ClusterShare? Share { get; set; }
@@ -156,7 +156,7 @@ internal sealed class SimulatedExporter
             () => Samples.Process
         );
         _telemetry.RulesVersion = RulesVersion ?? BuiltInRules.LoadShipped().Version;
-        _telemetry.CertificateExpiry = () => CertificateExpiresAt;
+        _telemetry.Certificate = () => Certificate;
         _telemetry.FindProblems = () =>
             StorageProblem is null ? Registry.FindProblems() : [("storage", StorageProblem)];
         DecideTickets();

@@ -297,7 +297,13 @@ internal static class IncidentSteps
                 exporter.StorageProblem = state == "off" ? "history.jsonl cannot be read" : null;
                 break;
             case ["certificate", var days]:
-                exporter.CertificateExpiresAt = IncidentRun.StartTime.AddDays(Number(days));
+                exporter.Certificate = new(IncidentRun.StartTime.AddDays(Number(days)), TimeSpan.FromDays(365));
+                break;
+            case ["certificate", var days, "lifetime", var lifetime]:
+                exporter.Certificate = new(
+                    IncidentRun.StartTime.AddDays(Number(days)),
+                    TimeSpan.FromDays(Number(lifetime))
+                );
                 break;
             case ["forget" or "watch"]:
                 exporter.Reload(watches: words[0] == "watch");

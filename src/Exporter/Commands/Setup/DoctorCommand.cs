@@ -20,9 +20,6 @@ internal static class DoctorCommand
         Example: clustermgr-exporter doctor --config.file=exporter.yaml --prometheus=http://localhost:9090
         """;
 
-    /// <summary>The default of the ticket ExporterCertificateExpires.</summary>
-    private static readonly TimeSpan ExpiryWarning = TimeSpan.FromDays(14);
-
     public static Command Create()
     {
         var clusters = new ClusterFlags(takesSeveral: true);
@@ -117,12 +114,12 @@ internal static class DoctorCommand
         }
     }
 
-    private static Check CheckExpiry(ClientCertificate certificate, DateTimeOffset now)
+    internal static Check CheckExpiry(ClientCertificate certificate, DateTimeOffset now)
     {
-        var (file, at) = certificate;
+        var (file, at) = (certificate.File, certificate.Validity.ExpiresAt);
         var detail = $"{file} is valid until {at.ToString("u", CultureInfo.InvariantCulture)}";
         return at < now ? Check.Fail("certificate", detail, "renew it")
-            : at < now + ExpiryWarning ? Check.Warn("certificate", detail, "renew it")
+            : certificate.Validity.ExpiresSoon(now) ? Check.Warn("certificate", detail, "renew it")
             : Check.Ok("certificate", detail);
     }
 

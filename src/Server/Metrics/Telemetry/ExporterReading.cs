@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Metrics.Telemetry;
 
 /// <param name="Process">The process statistics; null if /proc is unavailable.</param>
@@ -8,7 +10,7 @@ internal sealed record ExporterReading(
     AlertingTelemetry Alerting,
     string? Url,
     double? RulesVersion,
-    DateTimeOffset? CertificateExpiresAt,
+    CertificateValidity? Certificate,
     DateTimeOffset? LastScrape,
     ImmutableArray<(string Problem, string Reason)> Problems
 );

@@ -67,7 +67,13 @@ internal static class ExporterSeries
             "clustermgr_exporter_certificate_expiry_timestamp_seconds",
             "Unix time at which the TLS certificate of this exporter's web server expires.",
             "Absent without tls_server_config in the web configuration.",
-            reading => SampleValue.Time(reading.CertificateExpiresAt)
+            reading => SampleValue.Time(reading.Certificate?.ExpiresAt)
+        ),
+        One(
+            "clustermgr_exporter_certificate_lifetime_seconds",
+            "Total validity period of the TLS certificate of this exporter's web server.",
+            "Absent without tls_server_config in the web configuration.",
+            reading => reading.Certificate?.Lifetime.TotalSeconds
         ),
         Many(
             "clustermgr_exporter_client_certificate_expiry_timestamp_seconds",
@@ -75,7 +81,18 @@ internal static class ExporterSeries
             "Unix time at which a TLS client certificate of this exporter expires.",
             "One series for each `tls.cert_file` of a cluster, a canary or an Alertmanager.",
             reading =>
-                reading.Config.ClientCertificates.Select(own => new Line(SampleValue.Time(own.ExpiresAt), own.File))
+                reading.Config.ClientCertificates.Select(own => new Line(
+                    SampleValue.Time(own.Validity.ExpiresAt),
+                    own.File
+                ))
+        ),
+        Many(
+            "clustermgr_exporter_client_certificate_lifetime_seconds",
+            "file",
+            "Total validity period of a TLS client certificate of this exporter.",
+            "Absent without a `tls.cert_file`.",
+            reading =>
+                reading.Config.ClientCertificates.Select(own => new Line(own.Validity.Lifetime.TotalSeconds, own.File))
         ),
         Many(
             "clustermgr_exporter_cluster_retired",

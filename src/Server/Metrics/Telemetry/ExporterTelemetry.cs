@@ -1,5 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
+using Clustermgr.Configuration;
 using Prometheus;
 using PrometheusGauge = Prometheus.Gauge;
 
@@ -56,14 +57,14 @@ internal sealed class ExporterTelemetry
 
     public double? RulesVersion { get; set; }
 
-    public Func<DateTimeOffset?> CertificateExpiry { get; set; } = () => null;
+    public Func<CertificateValidity?> Certificate { get; set; } = () => null;
 
     public Func<IEnumerable<(string Problem, string Reason)>> FindProblems { get; set; } = () => [];
 
     public void RecordScrape(DateTimeOffset at) => _lastScrape = at;
 
     public ExporterReading Read() =>
-        new(_config(), _process(), Alerting, Url, RulesVersion, CertificateExpiry(), _lastScrape, [.. FindProblems()]);
+        new(_config(), _process(), Alerting, Url, RulesVersion, Certificate(), _lastScrape, [.. FindProblems()]);
 
     public ExporterLines Collect()
     {
