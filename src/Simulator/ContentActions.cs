@@ -107,6 +107,7 @@ public static class ContentActions
                     .Inventory.Disks.FindAll(disk => disk.Host.Url == service.Host)
                     .ForEach(disk => disk.Device.Restart());
                 state.Heartbeats.Begin(service.Host);
+                state.Work.Restart(service.Host);
             });
             cluster.NotifyServices();
             return changed.Count;

@@ -49,6 +49,7 @@ internal sealed class SimulationState
         }
         Scheduler = new SimulatedScheduler(this);
         Access = new SimulatedAccess(this);
+        Work = new BackgroundWork(this);
         if (options.SchedulersRun)
         {
             Scheduler.Start();
@@ -67,6 +68,7 @@ internal sealed class SimulationState
     public List<SimulatedService> Services { get; }
     public SimulatedScheduler Scheduler { get; }
     public SimulatedAccess Access { get; }
+    public BackgroundWork Work { get; }
     public Firewall Firewall { get; set; }
 
     public LargeMode LargeMode { get; set; }

@@ -52,9 +52,11 @@ public static class SimulatorCommands
         ),
         ("firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers", ChangeFirewall),
         (
-            "repair STATE                  normal, stalled, failing, losing (blobs), or held (drops wait for proxies)",
+            "repair STATE                  normal, stalled, failing, losing (blobs), lost (one blob), or held (drops "
+                + "wait for proxies)",
             Repair
         ),
+        ("busy on|off                   delete blobs, compact chunks and repair shards, as a real site does", Busy),
         ("switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
         ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
@@ -317,7 +319,7 @@ public static class SimulatorCommands
 
     private static string Repair(SimulatedCluster cluster, string[] args)
     {
-        if (args[0] is not ("normal" or "stalled" or "failing" or "losing" or "held"))
+        if (args[0] is not ("normal" or "stalled" or "failing" or "losing" or "lost" or "held"))
         {
             throw new FormatException();
         }
@@ -327,7 +329,18 @@ public static class SimulatorCommands
             cluster.State.Scheduler.ErrorsPerSecond = args[0] == "failing" ? 0.5 : 0;
             cluster.State.Scheduler.LosesBlobs = args[0] == "losing";
             cluster.State.Volumes.AreHeld = args[0] == "held";
+            cluster.State.Work.Restore();
+            if (args[0] == "lost" && cluster.State.Volumes.All.Count > 0)
+            {
+                cluster.State.Work.LoseBlob();
+            }
         });
+        return $"done: {args[0]}";
+    }
+
+    private static string Busy(SimulatedCluster cluster, string[] args)
+    {
+        cluster.Update(() => cluster.State.Work.IsBusy = IsOn(args[0]));
         return $"done: {args[0]}";
     }
 

@@ -25,7 +25,8 @@ internal sealed class ClientTraffic(SimulationState state)
     /// <param name="failedWrites">The share of writes that fail.</param>
     /// <param name="failedReads">The share of reads that end early, after their status 200.</param>
     /// <param name="isServed">False if the process does not respond, and so counts nothing.</param>
-    public void Send(string host, double failedWrites, double failedReads, bool isServed)
+    /// <returns>The number of successful writes that the process has counted, and of all writes.</returns>
+    public (long Written, long All) Send(string host, double failedWrites, double failedReads, bool isServed)
     {
         var clients = _clients.GetValueOrDefault(host) ?? (_clients[host] = new() { At = state.Now });
         var share = Math.Max(failedWrites, BackgroundShare);
@@ -37,7 +38,7 @@ internal sealed class ClientTraffic(SimulationState state)
         );
         if (!isServed)
         {
-            return;
+            return default;
         }
 
         var mistakes = state.Access.Traits.HasFlag(AccessTraits.Careless) ? 10 * requests : 0;
@@ -53,6 +54,24 @@ internal sealed class ClientTraffic(SimulationState state)
                 $"blobstore_access_download{{cluster=\"{state.Options.ClusterId}\",reason=\"-\",way=\"StatusOKError\"}}",
                 reads + mistakes
             );
+        return (requests - writes, requests);
+    }
+
+    /// <summary>Counts the messages that an access service hands to Kafka, through a proxy.</summary>
+    public void SendMessages(string host, long deletions, long repairs, bool areLost)
+    {
+        Respond(host, "access.delete", areLost ? 226 : 200, deletions);
+        Count("repair.msg", "-", "-", repairs);
+        Count("repair.msg", SimulatedAccess.Proxy, "failed", areLost ? repairs : 0);
+        Count("delete.msg", SimulatedAccess.Proxy, "failed", areLost ? deletions : 0);
+
+        void Count(string action, string module, string reason, long count) =>
+            FindAccess(host)
+                .Add(
+                    $"blobstore_access_unhealth{{action=\"{action}\",cluster=\"{state.Options.ClusterId}\",host=\"-\","
+                        + $"module=\"{module}\",reason=\"{reason}\"}}",
+                    count
+                );
     }
 
     public SimulatedAnswer ListAccessMetrics(string host)

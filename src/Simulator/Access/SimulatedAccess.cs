@@ -192,7 +192,14 @@ internal sealed class SimulatedAccess(SimulationState state)
             isCutOff || !HasSpace() ? 1
             : Traits.HasFlag(AccessTraits.Erratic) ? ErraticShare
             : GetShare(volume => !volume.IsWritable);
-        Traffic.Send(service.Host, writes, isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20)), isServed);
+        var reads = isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20));
+        var (written, all) = Traffic.Send(service.Host, writes, reads, isServed);
+        Traffic.SendMessages(
+            service.Host,
+            deletions: state.Work.IsBusy ? all : 0,
+            repairs: (long)(written * GetShare(volume => !Array.TrueForAll(volume.Units, disk => disk.IsLive))),
+            areLost: Traits.HasFlag(AccessTraits.NoKafka) || FindDeadProxy(service) is not null
+        );
         if (service is { Online: false, Fault: not ProcessFault.Hung })
         {
             Traffic.Restart(service.Host);

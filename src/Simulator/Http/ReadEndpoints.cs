@@ -86,7 +86,7 @@ internal sealed class ReadEndpoints(SimulationState state)
                 ["total"] = Volume.Size,
                 ["free"] = Volume.Size - volume.Used,
                 ["used"] = volume.Used,
-                ["compact"] = false,
+                ["compact"] = unit.Index < volume.CompactedUnits,
                 ["host"] = "",
             };
         return SimulatedAnswer.Json(

@@ -2,7 +2,7 @@ namespace ClustermgrSimulator.Scheduling;
 
 internal sealed class SchedulerAnswers(SimulationState state)
 {
-    private const int Minutes = 20;
+    private const int Minutes = TaskCounts.Minutes;
 
     private static readonly string NoCounts = $"[{string.Join(' ', Enumerable.Repeat("0", Minutes))}]";
     private static readonly string NoBytes = $"[{string.Join(' ', Enumerable.Repeat("0.000B", Minutes))}]";
@@ -24,14 +24,15 @@ internal sealed class SchedulerAnswers(SimulationState state)
             "/manual/migrate/task/add" when request.Method == "POST" => request.Fields.GetNumber("vuid") is null
                 ? SimulatedAnswer.IllegalArguments
                 : SimulatedAnswer.Empty(200),
-            "/stats" => CreateStats(leads: service == Scheduler.Leader),
+            "/stats" => CreateStats(service),
             var path when path != LeaderPath => SimulatedAnswer.UnknownPath,
-            _ => Scheduler.Leader is { Online: true } ? CreateStats(leads: true) : SimulatedAnswer.Empty(502),
+            _ => Scheduler.Leader is { Online: true } ? CreateStats(Scheduler.Leader) : SimulatedAnswer.Empty(502),
         };
 
     /// <summary>Builds the /stats response. Only the leading scheduler reports disk and volume tasks.</summary>
-    private SimulatedAnswer? CreateStats(bool leads)
+    private SimulatedAnswer? CreateStats(SimulatedService service)
     {
+        var leads = service == Scheduler.Leader;
         if (leads && WaitsForClustermgr)
         {
             return null;
@@ -54,12 +55,13 @@ internal sealed class SchedulerAnswers(SimulationState state)
                 ["time_out_per_min"] = NoCounts,
             };
         }
-        blobnode["shard_repair"] = CreateMessageTask(
-            Scheduler.IsEnabled("shard_repair"),
+        blobnode[BackgroundWork.Repair] = CreateMessageTask(
+            service,
+            BackgroundWork.Repair,
             (long)Scheduler.Errors,
             (long)Math.Ceiling(Scheduler.LostBlobErrors)
         );
-        blobnode["blob_delete"] = CreateMessageTask(Scheduler.IsEnabled("blob_delete"), Scheduler.DeletionErrors);
+        blobnode[BackgroundWork.Delete] = CreateMessageTask(service, BackgroundWork.Delete, Scheduler.DeletionErrors);
         return SimulatedAnswer.Json(
             new JsonObject
             {
@@ -112,13 +114,30 @@ internal sealed class SchedulerAnswers(SimulationState state)
         ]).OmitNulls();
     }
 
-    private static JsonObject CreateMessageTask(bool enabled, long errors, long lost = 0) =>
-        new()
+    /// <param name="errors">Errors that every scheduler reports, besides those of its own messages.</param>
+    /// <param name="lost">The same, for blobs that cannot be rebuilt.</param>
+    private JsonObject CreateMessageTask(SimulatedService service, string task, long errors, long lost = 0)
+    {
+        var counts = state.Work.GetCounts(service.Host, task);
+        var byText = counts.Errors.ToDictionary();
+        byText[BackgroundWork.LostBlob] = byText.GetValueOrDefault(BackgroundWork.LostBlob) + lost;
+        var total = byText.Values.Sum();
+        var texts =
+            from error in byText
+            where error.Value > 0
+            orderby error.Value descending
+            select (JsonNode)
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{error.Key}: {100.0 * error.Value / total:F2}%[{error.Value}]"
+                );
+        return new()
         {
-            ["enable"] = enabled,
-            ["success_per_min"] = NoCounts,
-            ["failed_per_min"] = NoCounts,
-            ["total_err_cnt"] = errors + lost,
-            ["err_stats"] = lost == 0 ? null : new JsonArray($"shard may be lost: 100.00%[{lost}]"),
+            ["enable"] = Scheduler.IsEnabled(task),
+            ["success_per_min"] = $"[{string.Join(' ', counts.GetPerMinute(state.Now, hasFailed: false))}]",
+            ["failed_per_min"] = $"[{string.Join(' ', counts.GetPerMinute(state.Now, hasFailed: true))}]",
+            ["total_err_cnt"] = errors + total,
+            ["err_stats"] = total == 0 ? null : new JsonArray([.. texts]),
         };
+    }
 }

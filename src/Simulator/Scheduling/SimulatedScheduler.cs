@@ -68,9 +68,9 @@ internal sealed class SimulatedScheduler(SimulationState state)
     private void Work()
     {
         Start();
-        if (Leader is not { Online: true })
+        if (!state.Services.Exists(service => service is { Name: Service, Online: true }))
         {
-            return; // schedulers have no failover
+            return;
         }
         Errors += ErrorsPerSecond * TickInterval.TotalSeconds;
         LostBlobErrors += LosesBlobs ? TickInterval / TimeSpan.FromMinutes(4) : 0;
@@ -79,6 +79,10 @@ internal sealed class SimulatedScheduler(SimulationState state)
         )
             ? 1
             : 0;
+        if (Leader is not { Online: true })
+        {
+            return; // followers only delete blobs and repair shards
+        }
         StartNextRepair();
         Jobs.RemoveAll(jobs => GetTask(jobs.Disk) != jobs.Task);
         foreach (var disk in state.Inventory.Disks)

@@ -27,6 +27,9 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
 
     public VolumeStatus Status { get; set; } = Status;
 
+    /// <summary>How many of the first units are being compacted. They stay readable.</summary>
+    public int CompactedUnits { get; set; }
+
     /// <param name="expired">Whether the member considers a disk's heartbeat expired.</param>
     public bool IsAllocatable(Func<Disk, bool> expired) =>
         Status == VolumeStatus.Idle && GetHealthScore(expired) >= 0 && Used < Size;
@@ -55,7 +58,10 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
 
     /// <summary>Returns clustermgr's health_score: the negated number of units that cannot be written.</summary>
     public int GetHealthScore(Func<Disk, bool> expired) =>
-        -Units.Count(disk => disk.Status != SimulatedDiskStatus.Normal || disk.Readonly || expired(disk));
+        -CompactedUnits
+        - Units
+            .Skip(CompactedUnits)
+            .Count(disk => disk.Status != SimulatedDiskStatus.Normal || disk.Readonly || expired(disk));
 }
 
 /// <summary>A prepared job. It finishes onto its target, even if that disk has been marked broken meanwhile.</summary>

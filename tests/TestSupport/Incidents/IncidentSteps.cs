@@ -251,6 +251,9 @@ internal static class IncidentSteps
             case ["noise", var percent]:
                 cluster.State.Access.Traffic.BackgroundShare = Number(percent) / 100;
                 break;
+            case ["deletions", "fail", var percent]:
+                cluster.State.Work.FailingShare = Number(percent) / 100;
+                break;
             case ["errors", var perSecond]:
                 cluster.SetRepairErrors(Number(perSecond));
                 break;

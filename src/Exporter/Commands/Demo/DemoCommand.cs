@@ -39,6 +39,7 @@ internal static class DemoCommand
                     {
                         return ExitCodes.Failed;
                     }
+                    simulated.StartBackgroundWork();
                     var config = new ExporterConfig
                     {
                         Clusters = simulated.Clusters,

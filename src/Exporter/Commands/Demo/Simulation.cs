@@ -66,6 +66,8 @@ internal sealed class Simulation(List<RunningCluster> clusters, SimulatorServer 
         }
     }
 
+    public void StartBackgroundWork() => clusters.ForEach(entry => SimulatorCommands.Execute(entry.Cluster, "busy on"));
+
     public void Restore() => clusters.ForEach(entry => SimulatorCommands.Restore(entry.Cluster));
 
     public ImmutableArray<ClusterConfig> Clusters =>
