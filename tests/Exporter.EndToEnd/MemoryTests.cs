@@ -8,7 +8,7 @@ public sealed class MemoryTests
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    [Theory, InlineData(3_300_000), InlineData(7_000_000)]
+    [Theory, InlineData(1_500_000), InlineData(3_300_000), InlineData(7_000_000)]
     public async Task MegabytesOfForeignJsonMarkOnlyThatMemberAsDown(int bytes)
     {
         await using var cluster = LocalCluster.Start();

@@ -84,10 +84,10 @@ internal static class JsonBody
             out reason
         );
 
-    /// <summary>Whether parsing takes a quarter of the heap at most, so that it cannot starve other work.</summary>
+    /// <summary>Whether parsing takes an eighth of the heap at most, so that it cannot starve other work.</summary>
     private static bool FitsHeap(ReadOnlySpan<byte> utf8)
     {
-        var maxTokens = Heap.LimitBytes / 4 / BytesPerToken;
+        var maxTokens = Heap.LimitBytes / 8 / BytesPerToken;
         return utf8.Length <= maxTokens
             || utf8.Count((byte)',') + utf8.Count((byte)':') + (2L * utf8.CountAny("[{"u8)) <= maxTokens;
     }
