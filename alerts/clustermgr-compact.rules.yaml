@@ -510,7 +510,7 @@ groups:
         $labels.problem | query | sortByLabel "reason" }}{{ with .Labels.instance }}{{ . }}: {{ end }}
         {{- .Labels.reason }}. {{ end }}The clusters are not affected.'
 
-  # A short-lived certificate is due only in the last fifth of its lifetime, if the exporter reports that lifetime.
+  # A certificate with a reported lifetime under 70 days is due only in its last fifth, which is under 14 days.
   - alert: ClustermgrExporterCertificateExpires
     expr: |
       min by (instance, file) (last_over_time(clustermgr_exporter_client_certificate_expiry_timestamp_seconds[3m])
@@ -519,9 +519,9 @@ groups:
       * 86400
       unless on (instance, file) min by (instance, file) (
         last_over_time(clustermgr_exporter_client_certificate_expiry_timestamp_seconds[3m])
-          - last_over_time(clustermgr_exporter_client_certificate_lifetime_seconds[3m]) / 5
+          - (last_over_time(clustermgr_exporter_client_certificate_lifetime_seconds[3m]) < 70 * 86400) / 5
         or last_over_time(clustermgr_exporter_certificate_expiry_timestamp_seconds[3m])
-          - last_over_time(clustermgr_exporter_certificate_lifetime_seconds[3m]) / 5) > time()
+          - (last_over_time(clustermgr_exporter_certificate_lifetime_seconds[3m]) < 70 * 86400) / 5) > time()
     for: 10m
     labels: { severity: warning, cluster: all clusters }
     annotations:

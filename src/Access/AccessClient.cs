@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Parsing;
 using Clustermgr.Sources.Services;
 
@@ -36,8 +37,8 @@ internal sealed class AccessClient(
 
     private IAccessApi Api => field ??= HttpApi.Create<IAccessApi>(transport, Options, time);
 
-    /// <summary>When the TLS certificate of the last response expires; null without TLS.</summary>
-    public DateTimeOffset? CertificateExpiresAt { get; private set; }
+    /// <summary>The validity of the TLS certificate of the last response; null without TLS.</summary>
+    public CertificateValidity? Certificate { get; private set; }
 
     /// <param name="cluster">0 to let the access service choose the cluster, as clients do.</param>
     /// <param name="mode">0 to let the access service choose the code mode by size.</param>
@@ -128,7 +129,7 @@ internal sealed class AccessClient(
         async Task<HttpResponseMessage> SendAsync(CancellationToken stop)
         {
             var response = await send(stop);
-            CertificateExpiresAt = CertificateExpiry.Get(response);
+            Certificate = CertificateExpiry.Get(response);
             return response;
         }
     }

@@ -125,7 +125,7 @@ public sealed class Canary(
             {
                 InconclusiveReason = write.InconclusiveReason,
                 RefusedPath = write.RefusedPath,
-                CertificateExpiresAt = _client.CertificateExpiresAt,
+                Certificate = _client.Certificate,
             }
         );
         Report(CanaryStep.Put, mode, write.Answer);

@@ -1,25 +1,27 @@
 using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using Clustermgr.Configuration;
 
 namespace Clustermgr.Client;
 
 public sealed class CertificateExpiry : DelegatingHandler
 {
-    private static readonly HttpRequestOptionsKey<DateTimeOffset> Key = new("certificate-expiry");
+    private static readonly HttpRequestOptionsKey<CertificateValidity> Key = new("certificate-expiry");
 
     /// <summary>Cached by host and port, because a reused connection has no handshake to show the
     /// certificate.</summary>
-    private readonly ConcurrentDictionary<string, DateTimeOffset> _expiryByServer = new();
+    private readonly ConcurrentDictionary<string, CertificateValidity> _validityByServer = new();
 
     public CertificateExpiry(SocketsHttpHandler connections)
         : base(connections) => connections.PlaintextStreamFilter = RecordExpiry;
 
-    internal static void Set(HttpRequestMessage request, DateTimeOffset at) => request.Options.Set(Key, at);
+    internal static void Set(HttpRequestMessage request, CertificateValidity validity) =>
+        request.Options.Set(Key, validity);
 
-    /// <summary>Returns the expiry time of the server's certificate, or null for plain HTTP.</summary>
-    public static DateTimeOffset? Get(HttpResponseMessage response) =>
-        response.RequestMessage is { } request && request.Options.TryGetValue(Key, out var at) ? at : null;
+    /// <summary>Returns the validity of the server's certificate, or null for plain HTTP.</summary>
+    public static CertificateValidity? Get(HttpResponseMessage response) =>
+        response.RequestMessage is { } request && request.Options.TryGetValue(Key, out var validity) ? validity : null;
 
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
@@ -32,9 +34,9 @@ public sealed class CertificateExpiry : DelegatingHandler
     )
     {
         var response = await base.SendAsync(request, cancellationToken);
-        if (_expiryByServer.TryGetValue(request.RequestUri!.Authority, out var at))
+        if (_validityByServer.TryGetValue(request.RequestUri!.Authority, out var validity))
         {
-            Set(request, at);
+            Set(request, validity);
         }
         return response;
     }
@@ -50,7 +52,7 @@ public sealed class CertificateExpiry : DelegatingHandler
             && context.PlaintextStream is SslStream { RemoteCertificate: X509Certificate2 certificate }
         )
         {
-            _expiryByServer[request.RequestUri!.Authority] = certificate.NotAfter; // converted from local time
+            _validityByServer[request.RequestUri!.Authority] = CertificateValidity.From(certificate);
         }
         return new(context.PlaintextStream);
     }

@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Tests.Support;
 internal sealed record AnswerEdit(string? Member, string Path, Action<JsonNode> Change, HttpStatusCode? Status = null)
 {
     /// <summary>If set, simulates a TLS certificate with this expiry instead of modifying the response.</summary>
-    public DateTimeOffset? CertificateExpiresAt { get; init; }
+    public CertificateValidity? Certificate { get; init; }
 
     public Func<Task>? Pause { get; init; }
 }

@@ -30,9 +30,9 @@ internal sealed class EditedMembers(HttpMessageHandler members, List<AnswerEdit>
                 .ToList()
         )
         {
-            if (edit.CertificateExpiresAt is { } expiry)
+            if (edit.Certificate is { } certificate)
             {
-                CertificateExpiry.Set(request, expiry);
+                CertificateExpiry.Set(request, certificate);
                 continue;
             }
             if (edit.Pause is { } pause)

@@ -44,7 +44,7 @@ internal static class Samples
         var leader = Member("a:9998") with
         {
             Outcome = Outcome.Ok,
-            Reading = LeaderReading() with { Cuts = 1, CertificateExpiresAt = Now.AddDays(48) },
+            Reading = LeaderReading() with { Cuts = 1, Certificate = new(Now.AddDays(48), TimeSpan.FromDays(180)) },
             LeaderChanges = 2,
             Tallies = [Tally(5, ok: 41), Tally(12, ok: 42), Tally(13, ok: 43), Tally(14, ok: 44), Tally(15, ok: 47)],
         };
@@ -114,7 +114,7 @@ internal static class Samples
             [
                 new("access:9500")
                 {
-                    CertificateExpiresAt = Now.AddDays(60),
+                    Certificate = new(Now.AddDays(60), TimeSpan.FromDays(200)),
                     Tries = [new("access:9500", CodeMode.Find("EC6P6")) { Put = Tried(""), Get = Tried("cut short") }],
                 },
             ],

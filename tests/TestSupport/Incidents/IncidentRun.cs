@@ -134,13 +134,27 @@ internal sealed class IncidentRun : IDisposable
 
     /// <summary>Simulates a member certificate that expires the given number of days after the incident
     /// starts.</summary>
-    public void Certificate(string from, string to, ulong? member, double days) =>
-        Edit(from, to, member, "/stat", _ => { }, certificateExpiresAt: StartTime.AddDays(days));
+    public void Certificate(string from, string to, ulong? member, double days, double lifetime = 365) =>
+        Edit(
+            from,
+            to,
+            member,
+            "/stat",
+            _ => { },
+            certificate: new(StartTime.AddDays(days), TimeSpan.FromDays(lifetime))
+        );
 
     /// <summary>Simulates an access service certificate that expires the given number of days after the incident
     /// starts.</summary>
-    public void AccessCertificate(string from, string to, double days) =>
-        Edit(from, to, null, "/putat", _ => { }, certificateExpiresAt: StartTime.AddDays(days));
+    public void AccessCertificate(string from, string to, double days, double lifetime = 365) =>
+        Edit(
+            from,
+            to,
+            null,
+            "/putat",
+            _ => { },
+            certificate: new(StartTime.AddDays(days), TimeSpan.FromDays(lifetime))
+        );
 
     public void Dispose() => Cluster.Dispose();
 
@@ -169,12 +183,12 @@ internal sealed class IncidentRun : IDisposable
         string path,
         Action<JsonNode> change,
         HttpStatusCode? status = null,
-        DateTimeOffset? certificateExpiresAt = null
+        CertificateValidity? certificate = null
     )
     {
         var edit = new AnswerEdit(member is null ? null : $"10.0.0.{member}:9998", path, change, status)
         {
-            CertificateExpiresAt = certificateExpiresAt,
+            Certificate = certificate,
         };
         At(from, () => _edits.Add(edit));
         At(to, () => _edits.Remove(edit));

@@ -52,6 +52,12 @@ internal static class IncidentSteps
             case ["certificate", var days]:
                 run.Certificate(from, to, member, Number(days));
                 break;
+            case ["certificate", "access", var days, "lifetime", var lifetime]:
+                run.AccessCertificate(from, to, Number(days), Number(lifetime));
+                break;
+            case ["certificate", var days, "lifetime", var lifetime]:
+                run.Certificate(from, to, member, Number(days), Number(lifetime));
+                break;
             case ["unread", var task]:
                 // Only the leading scheduler's response contains this task.
                 run.Scheduler(

@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Sources.Canary;
@@ -22,7 +23,7 @@ public sealed record CanaryRecord(string Access)
     /// none.</summary>
     public string RefusedPath { get; init; } = "";
 
-    public DateTimeOffset? CertificateExpiresAt { get; init; }
+    public CertificateValidity? Certificate { get; init; }
 
     public CanaryRecord With(CodeMode? mode, Func<CanaryTries, CanaryTries> update)
     {

@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace Clustermgr.Sources.Stat;
 
 /// <summary>A member's /stat response. A missing field is null, never 0. If the field is required in that CubeFS
@@ -30,6 +32,6 @@ public sealed record StatReading
     /// <summary>The number of rows dropped and strings truncated because of size limits.</summary>
     public int Cuts { get; init; }
 
-    /// <summary>When the member's TLS certificate expires, in wall-clock time; null without TLS.</summary>
-    public DateTimeOffset? CertificateExpiresAt { get; init; }
+    /// <summary>The validity of the member's TLS certificate, in wall-clock time; null without TLS.</summary>
+    public CertificateValidity? Certificate { get; init; }
 }

@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 
 namespace Clustermgr.Sources.Stat;
 
@@ -9,21 +10,21 @@ public static class StatRequests
     /// <summary>Requests /stat, which a member serves from its local state even without a quorum.</summary>
     public static async Task<Answer<StatReading>> GetStatAsync(this ClustermgrClient client, CancellationToken ct)
     {
-        DateTimeOffset? expiry = null;
+        CertificateValidity? certificate = null;
         bool? isAccepted = null;
         var answer = await client.AskAsync(
             Stat,
             async stop =>
             {
                 var response = await client.Get<IStatReads>().GetStatAsync(accepted => isAccepted = accepted, stop);
-                expiry = CertificateExpiry.Get(response);
+                certificate = CertificateExpiry.Get(response);
                 return response;
             },
             ct
         );
         return answer with
         {
-            Value = answer.Value is { } stat ? stat with { CertificateExpiresAt = expiry } : null,
+            Value = answer.Value is { } stat ? stat with { Certificate = certificate } : null,
             Unresponsiveness =
                 answer.Outcome != Outcome.Timeout || isAccepted is null ? answer.Unresponsiveness
                 : isAccepted.Value ? Unresponsiveness.Hangs

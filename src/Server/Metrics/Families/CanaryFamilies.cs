@@ -45,7 +45,15 @@ internal static class CanaryFamilies
             "Unix time at which the TLS certificate of the access service expires.",
             "Absent unless a canary connects over TLS.",
             analysis => analysis.Snapshot.Canaries,
-            (lines, canary) => lines.Add(SampleValue.Time(canary.CertificateExpiresAt), canary.Access)
+            (lines, canary) => lines.Add(SampleValue.Time(canary.Certificate?.ExpiresAt), canary.Access)
+        ),
+        Each(
+            "clustermgr_canary_certificate_lifetime_seconds",
+            "host",
+            "Total validity period of the TLS certificate of the access service.",
+            "Absent unless a canary connects over TLS.",
+            analysis => analysis.Snapshot.Canaries,
+            (lines, canary) => lines.Add(canary.Certificate?.Lifetime.TotalSeconds, canary.Access)
         ),
     ];
 

@@ -47,7 +47,13 @@ internal static class MemberFamilies
             "clustermgr_member_certificate_expiry_timestamp_seconds",
             "Unix time at which the member's TLS certificate expires.",
             "Absent if the member's URL is not https.",
-            stat => SampleValue.Time(stat.CertificateExpiresAt)
+            stat => SampleValue.Time(stat.Certificate?.ExpiresAt)
+        ),
+        PerStat(
+            "clustermgr_member_certificate_lifetime_seconds",
+            "Total validity period of the member's TLS certificate.",
+            "Absent if the member's URL is not https.",
+            stat => stat.Certificate?.Lifetime.TotalSeconds
         ),
         Lines(
             "clustermgr_polls_total",

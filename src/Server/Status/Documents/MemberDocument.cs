@@ -34,5 +34,5 @@ internal sealed class MemberDocument(ClusterAnalysis analysis, int index)
     public bool? SafeToRestart => analysis.Raft.SafeToRestart[index];
     public bool? ClientsCanWrite => analysis.Clients.WritesByMember.ElementAtOrDefault(index)?.CanWrite;
     public long LeaderChanges => Member.LeaderChanges;
-    public string? CertificateExpiresAt => JsonText.FormatTime(Member.Reading?.CertificateExpiresAt);
+    public string? CertificateExpiresAt => JsonText.FormatTime(Member.Reading?.Certificate?.ExpiresAt);
 }
