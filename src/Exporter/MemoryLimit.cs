@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using Clustermgr.Client;
 
@@ -6,18 +7,14 @@ namespace ClustermgrExporter;
 /// <summary>Ends the process when its own work keeps failing for lack of memory, so that it is restarted. If it went
 /// on, polls and scrapes would fail while the health check still passes. Nothing here allocates after the start.
 /// </summary>
-internal sealed partial class MemoryLimit(TimeProvider time, Action report, Action exit)
+internal sealed partial class MemoryLimit(Action report)
 {
     private const int StandardError = 2;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    /// <summary>A heap that is fuller has no room for a scrape.</summary>
+    private const double FullShare = 0.6;
 
-    /// <summary>A longer pause between two failures means that polls, evaluations and scrapes have worked.</summary>
-    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(20);
-
-    private readonly Lock _gate = new();
-    private long? _firstAt;
-    private long _lastAt;
+    private int _failures;
 
     public static void Watch(int exitCode)
     {
@@ -30,54 +27,62 @@ internal sealed partial class MemoryLimit(TimeProvider time, Action report, Acti
             $"out of memory: the heap is limited to {Heap.LimitBytes >> 20} MiB, which is "
                 + "75% of the memory limit of the container or unit, or DOTNET_GCHeapHardLimit; raise that limit\n"
         );
-        var limit = new MemoryLimit(
-            TimeProvider.System,
-            () => Write(StandardError, message, (nuint)message.Length),
-            () => Exit(exitCode)
-        );
+        var limit = new MemoryLimit(() => Write(StandardError, message, (nuint)message.Length));
         AppDomain.CurrentDomain.FirstChanceException += (_, thrown) => limit.Observe(thrown.Exception);
-        AppDomain.CurrentDomain.UnhandledException += (_, unhandled) =>
+        // The thread that failed may have been one that the runtime cannot do without.
+        ExceptionHandling.SetUnhandledExceptionHandler(unhandled =>
         {
-            if (Heap.IsExhausted((Exception)unhandled.ExceptionObject))
+            if (Heap.IsExhausted(unhandled) && !Heap.IsWorkExpendable)
             {
                 Exit(exitCode);
             }
-        };
+            return Heap.IsExhausted(unhandled);
+        });
+        // Timers and the thread pool stop working when the heap is full, so this has a thread of its own.
+        Action<int> wait = seconds => Thread.CurrentThread.Join(TimeSpan.FromSeconds(seconds));
+        Func<bool> isFull = IsHeapFull;
+        new Thread(() =>
+        {
+            while (!limit.KeepsFailing(wait, isFull))
+            {
+                wait(1);
+            }
+            Exit(exitCode);
+        })
+        {
+            IsBackground = true,
+        }.Start();
         // Binding a native function needs memory too.
         _ = Write(StandardError, message, 0);
     }
 
-    /// <summary>Reports the first failed allocation of a series, and exits once the series has lasted.</summary>
+    /// <summary>Counts a failed allocation, and reports the first of a shortage.</summary>
     public void Observe(Exception thrown)
     {
-        if (thrown is not OutOfMemoryException || Heap.IsWorkExpendable)
+        if (thrown is OutOfMemoryException && !Heap.IsWorkExpendable && Interlocked.Increment(ref _failures) == 1)
         {
-            return;
+            report();
         }
-        // Waiting for the lock could allocate. The thread that holds it observes the same shortage.
-        if (!_gate.TryEnter())
+    }
+
+    /// <summary>After a failed allocation, waits half a minute. The shortage is over if nothing has failed in the last
+    /// third of that time, and the heap has room again: on a full heap, work also stalls without failing.</summary>
+    public bool KeepsFailing(Action<int> waitSeconds, Func<bool> isHeapFull)
+    {
+        if (Volatile.Read(ref _failures) == 0)
         {
-            return;
+            return false;
         }
-        try
-        {
-            var now = time.GetTimestamp();
-            var isNew = _firstAt is null || time.GetElapsedTime(_lastAt, now) > MaxPause;
-            (_firstAt, _lastAt) = (isNew ? now : _firstAt, now);
-            if (isNew)
-            {
-                report();
-            }
-            else if (time.GetElapsedTime(_firstAt!.Value, now) >= Patience)
-            {
-                report();
-                exit();
-            }
-        }
-        finally
-        {
-            _gate.Exit();
-        }
+        waitSeconds(20);
+        var before = Volatile.Read(ref _failures);
+        waitSeconds(10);
+        return isHeapFull() || Interlocked.CompareExchange(ref _failures, 0, before) != before;
+    }
+
+    private static bool IsHeapFull()
+    {
+        GC.Collect();
+        return GC.GetTotalMemory(forceFullCollection: false) > FullShare * Heap.LimitBytes;
     }
 
     [LibraryImport("libc", EntryPoint = "write")]

@@ -58,7 +58,11 @@ catch (OperationCanceledException)
 {
     return Fail(ExitCodes.Failed);
 }
-catch (Exception e) when (!Heap.IsExhausted(e)) // MemoryLimit reports that
+catch (Exception e) when (Heap.IsExhausted(e))
+{
+    return Fail(ExitCodes.Failed); // MemoryLimit has named the limit
+}
+catch (Exception e)
 {
     ProgramConsole.Error.WriteLine($"a bug in this program; please report it: {e}");
     return Fail(ExitCodes.Failed);

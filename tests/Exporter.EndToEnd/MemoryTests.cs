@@ -57,20 +57,18 @@ public sealed class MemoryTests
 
     /// <summary>The first limit is too low to start. The second is too low for the polls and their evaluation.
     /// </summary>
-    [Theory, InlineData(1000, 16), InlineData(300, 48)]
-    public async Task AMemoryLimitThatIsTooLowIsNamedAndEndsTheProcess(int clusters, int heapMib)
+    [Theory, InlineData(16), InlineData(48)]
+    public async Task AMemoryLimitThatIsTooLowIsNamedAndEndsTheProcess(int heapMib)
     {
         ShippedProgramTests.NeedNative(); // the runtime of the other build crashes when its heap is full
         using var folder = new TempFolder();
-        await using var cluster = LocalCluster.Start();
-        var members = string.Join(", ", cluster.Members.Select(member => $"'http://{member}'"));
-        var file = folder.Write(
-            "exporter.yaml",
-            "clusters:\n"
-                + string.Concat(
-                    Enumerable.Range(1, clusters).Select(n => $"- {{ name: c{n}, members: [{members}] }}\n")
-                )
-        );
+        await using var demo = await ExporterProcess.StartAsync(["demo", "--clusters=200"], Ct);
+        await demo.ReadyAsync(Ct);
+        var clusters =
+            from up in (await demo.ScrapeAsync(Ct)).All("clustermgr_up")
+            group $"'http://{up.Label("member")}'" by up.Label("cluster") into members
+            select $"- {{ name: {members.Key}, members: [{string.Join(", ", members)}] }}\n";
+        var file = folder.Write("exporter.yaml", $"clusters:\n{string.Concat(clusters)}");
 
         var (exit, _, error) = await ExporterProcess.RunAsync(
             [$"--config.file={file}", "--web.listen-address=127.0.0.1:0"],
@@ -79,7 +77,7 @@ public sealed class MemoryTests
         );
 
         Assert.Contains($"out of memory: the heap is limited to {heapMib} MiB", error, StringComparison.Ordinal);
-        Assert.DoesNotContain("is down", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("member down", error, StringComparison.Ordinal);
         Assert.Equal(1, exit);
     }
 

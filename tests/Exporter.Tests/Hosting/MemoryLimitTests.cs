@@ -6,12 +6,14 @@ public sealed class MemoryLimitTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("0", "report")]
-    [InlineData("0 1 2 10 29", "report")]
-    [InlineData("0 15 30", "report report exit")]
-    [InlineData("0 10 40 50", "report report")]
-    public void OnlyFailuresThatGoOnForHalfAMinuteEndTheProcess(string failsAt, string expected) =>
-        Assert.Equal(expected, Observe([.. failsAt.Split(' ').Select(int.Parse)]));
+    [InlineData(new[] { 0 }, false, "report")]
+    [InlineData(new[] { 0, 1, 2, 19 }, false, "report")]
+    [InlineData(new[] { 0, 45 }, false, "report report")]
+    [InlineData(new[] { 0, 10, 20, 29 }, false, "report exit at 30")]
+    [InlineData(new[] { 0 }, true, "report exit at 30")]
+    [InlineData(new int[0], true, "")]
+    public void OnlyAShortageThatLastsHalfAMinuteEndsTheProcess(int[] failsAt, bool isHeapFull, string expected) =>
+        Assert.Equal(expected, Watch(failsAt, isHeapFull));
 
     [Fact]
     public async Task ExpendableWorkNeverEndsTheProcess()
@@ -19,7 +21,7 @@ public sealed class MemoryLimitTests
         await Task.Yield();
         Heap.IsWorkExpendable = true;
 
-        Assert.Equal("", Observe([0, 10, 20, 30, 40]));
+        Assert.Equal("", Watch([0, 10, 20, 29], isHeapFull: true));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -56,16 +58,26 @@ public sealed class MemoryLimitTests
         Assert.Equal((Outcome.TooLarge, true, false), (answer.Outcome, body.WasExpendable, Heap.IsWorkExpendable));
     }
 
-    private static string Observe(int[] seconds)
+    private static string Watch(int[] failsAt, bool isHeapFull)
     {
-        var (time, done) = (new FakeTimeProvider(), new List<string>());
-        var limit = new MemoryLimit(time, () => done.Add("report"), () => done.Add("exit"));
-        foreach (var second in seconds)
+        var (now, done) = (-1, new List<string>());
+        var limit = new MemoryLimit(() => done.Add("report"));
+        while (now < 120 && !limit.KeepsFailing(Wait, () => isHeapFull))
         {
-            time.SetUtcNow(time.Start.AddSeconds(second));
-            limit.Observe(new OutOfMemoryException());
+            Wait(1);
         }
-        return string.Join(' ', done);
+        return string.Join(' ', now < 120 ? [.. done, $"exit at {now}"] : done);
+
+        void Wait(int seconds)
+        {
+            for (var i = 0; i < seconds; i++)
+            {
+                if (failsAt.Contains(++now))
+                {
+                    limit.Observe(new OutOfMemoryException());
+                }
+            }
+        }
     }
 
     /// <summary>Runs out of memory after its content.</summary>
