@@ -79,7 +79,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
             && !stock.IsOutdated(now);
     }
 
-    /// <param name="units">True to read the units even while all disks are writable.</param>
+    /// <param name="units">True to read the units of healthy volumes even while all disks are writable.</param>
     /// <param name="share">One of <see cref="ScanShare"/>.</param>
     public ListScanner<VolumeBatch, VolumeScan> CreateScanner(
         bool units,
@@ -100,7 +100,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                     Endpoint.Volumes,
                     client => client.ListVolumesAsync(marker, needsUnits, ct)
                 );
-                if (!needsUnits || answer.Value is not { } batch)
+                if (answer.Value is not { } batch)
                 {
                     return answer;
                 }

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 
@@ -14,10 +15,12 @@ public sealed class DiskMap
     private readonly Dictionary<ulong, UnavailableDisk> _unavailable = [];
     private readonly ImmutableHashSet<ulong> _readOnly;
     private readonly HashSet<ulong> _unloaded;
+    private readonly HostRecords _probed;
 
     internal DiskMap(DiskAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
+        _probed = snapshot.Hosts;
         _readOnly = snapshot.HostChunks?.ReadOnlyDisks ?? [];
         _unloaded = [.. analysis.Services.Hosts.LostDisks.Select(lost => lost.Disk.Id)];
         foreach (var host in analysis.Services.Hosts.Unhealthy.Where(host => host.IsBlobnode))
@@ -91,6 +94,9 @@ public sealed class DiskMap
     public bool IsLost(ulong disk, ulong volume) =>
         _unavailable.GetValueOrDefault(disk)?.Volumes is { } volumes
         && (volumes.IsEmpty || volumes.Contains((uint)volume));
+
+    /// <summary>Whether the disk's blobnode answered its last probe, and had the disk loaded.</summary>
+    public bool IsLoaded(ulong disk) => _probed.LoadedDisks.Contains(disk);
 
     public UnitState GetState(ulong disk, string host)
     {

@@ -19,16 +19,19 @@ public sealed class VolumeAnalysis(DiskAnalysis storage)
 
     /// <summary>Counts the units that a volume lacks, from the disk states. clustermgr's health score only adds units
     /// on unidentified disks, because it is unreliable: it counts read-only disks, assumes that all disks are live
-    /// after a restart, and is not updated when more than 2,000 disks expire at once.</summary>
+    /// after a restart, and is not updated when more than 2,000 disks expire at once. It also counts units that are
+    /// being compacted, which are whole. So it adds nothing if the blobnodes confirm every other disk.</summary>
     /// <param name="isRemoved">Selects the units of a simulated removal; null for the present state.</param>
     public VolumeDamage Evaluate(VolumeRow volume, Func<VolumeUnit, bool>? isRemoved = null, bool trustsScore = true)
     {
         var lostFrom = isRemoved is null ? UnitState.Lost : UnitState.Doubtful;
         var (lost, unwritable, explained) = (default(UnitSet), default(UnitSet), 0);
+        var isConfirmed = Storage.DiskMap.IsCertain && !volume.Units.IsEmpty;
         foreach (var (position, unit) in volume.Units.Index())
         {
             var state = Storage.DiskMap.GetState(unit.DiskId, unit.Host);
             explained += state == UnitState.Writable ? 0 : 1;
+            isConfirmed &= state != UnitState.Writable || Storage.DiskMap.IsLoaded(unit.DiskId);
             state = isRemoved?.Invoke(unit) is true ? UnitState.Lost : state;
             lost = state >= lostFrom || Storage.DiskMap.IsLost(unit.DiskId, volume.Id) ? lost.Add(position) : lost;
             unwritable = state == UnitState.Writable ? unwritable : unwritable.Add(position);
@@ -38,7 +41,7 @@ public sealed class VolumeAnalysis(DiskAnalysis storage)
             volume.CodeMode,
             lost,
             unwritable,
-            trustsScore ? Math.Max(0, volume.Missing - explained) : 0
+            trustsScore && !isConfirmed ? Math.Max(0, volume.Missing - explained) : 0
         );
     }
 }

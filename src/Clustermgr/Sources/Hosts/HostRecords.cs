@@ -33,6 +33,8 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
     /// because a new firewall is more likely than the loss of all blobnodes.</summary>
     public IReadOnlySet<(string Service, string Idc)> Reached { get; } = FindReached(all);
 
+    public IReadOnlySet<ulong> LoadedDisks => field ??= all.SelectMany(host => host.Probes.LoadedDisks).ToHashSet();
+
     public HostRecord? Find(string url) => all.FirstOrDefault(host => host.Url == url);
 
     /// <summary>Applies an update to every host. Returns the same instance if no host changes.</summary>

@@ -23,6 +23,9 @@ public sealed record ProbeHistory
 
     public Latency Latency { get; private init; }
 
+    /// <summary>The ids of the working disks that the blobnode listed in its answer to the last probe.</summary>
+    public ImmutableArray<ulong> LoadedDisks { get; private init; } = [];
+
     /// <summary>Disks that clustermgr lists as normal, and that the blobnode has not loaded.</summary>
     public ImmutableArray<DiskChunks> MissingDisks { get; private init; } = [];
 
@@ -49,8 +52,13 @@ public sealed record ProbeHistory
             var failed = result.Disks is null
                 ? FailedDisks
                 : expected.RemoveAll(disk => !result.Disks.Any(loaded => loaded.Id == disk.Id && loaded.IsBroken));
+            ImmutableArray<ulong> working =
+            [
+                .. from disk in result.Disks ?? [] where !disk.IsBroken orderby disk.Id select disk.Id,
+            ];
             return new()
             {
+                LoadedDisks = working.SequenceEqual(LoadedDisks) ? LoadedDisks : working,
                 Last = result.Outcome,
                 Verdict = result.Outcome,
                 Since = Verdict == ProbeOutcome.Answers ? Since : at,
@@ -63,7 +71,7 @@ public sealed record ProbeHistory
         }
         if (Last is null or ProbeOutcome.Answers)
         {
-            return this with { Last = result.Outcome, MayBeHung = result.MayBeHung };
+            return this with { Last = result.Outcome, MayBeHung = result.MayBeHung, LoadedDisks = [] };
         }
         // A hung process stops accepting connections once its backlog is full.
         var isStillHung = Verdict == ProbeOutcome.Hung && result.Outcome == ProbeOutcome.Unreachable;

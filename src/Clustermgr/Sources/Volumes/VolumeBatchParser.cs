@@ -44,7 +44,7 @@ internal static class VolumeBatchParser
             Size = volume.Count("total"u8, absent: Absent.WhenZero) ?? 0,
             Free = volume.Count("free"u8, absent: Absent.WhenZero) ?? 0,
             Used = volume.Count("used"u8, absent: Absent.WhenZero) ?? 0,
-            Units = units ? volume.Rows("units"u8, MaxUnits, ReadUnit, absent: Absent.Anywhere) : [],
+            Units = units || health < 0 ? volume.Rows("units"u8, MaxUnits, ReadUnit, absent: Absent.Anywhere) : [],
         };
     }
 

@@ -15,7 +15,7 @@ public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
 
     public long Used { get; init; }
 
-    /// <summary>The locations of the volume's units; empty if they were not parsed.</summary>
+    /// <summary>The locations of the volume's units; empty if they were not requested and the score is 0.</summary>
     public ImmutableArray<VolumeUnit> Units { get; init; } = [];
 
     /// <summary>Derived from the health score by default. The collector overrides it after evaluating the
