@@ -73,9 +73,8 @@ public sealed record ClusterSnapshot
 
     public ImmutableArray<CanaryRecord> Canaries { get; init; } = [];
 
-    /// <summary>True if canary deletes fail, which means that the proxies cannot write to Kafka. Null if the canaries
-    /// are inconclusive.</summary>
-    public bool? IsKafkaUnavailable =>
+    /// <summary>Null if the canaries are inconclusive.</summary>
+    public bool? DoCanaryDeletionsFail =>
         Canaries.Any(canary => canary.Delete is { IsFailing: true, Last.IsAnswered: true }) ? true
         : Canaries.Any(canary => canary.Delete.IsFailing is false) ? false
         : null;

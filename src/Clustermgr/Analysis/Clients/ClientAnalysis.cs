@@ -41,6 +41,14 @@ public sealed record ClientAnalysis(
     public HostAnalysis Services => Storage.Services;
     public ClusterSnapshot Snapshot => Storage.Snapshot;
 
+    /// <summary>Whether the proxies cannot write to Kafka, by the canaries or by the messages of real clients; null if
+    /// neither can tell. A dead proxy loses messages too, so failing writes leave the question open.</summary>
+    public bool? IsKafkaUnavailable =>
+        Requests.Counted.Any(LosesMessages) ? true
+        : !Snapshot.Canaries.IsEmpty ? Snapshot.DoCanaryDeletionsFail
+        : Requests.Writes.Fails ? null
+        : false;
+
     /// <summary>The access services that fail by their own fault. One also fails alone if its IDC lacks a proxy, or if
     /// its proxy's volumes are on faulty disks; in the second case it can still read.</summary>
     public IEnumerable<AccessRecord> StrandedAccess =>
@@ -109,6 +117,14 @@ public sealed record ClientAnalysis(
             where access is { IsCanary: false, ReadFailure: null, Window.Samples.IsEmpty: false }
             select access.Name,
         ];
+
+    /// <summary>Without writes, only the probes tell whether a proxy was down.</summary>
+    private bool LosesMessages(AccessRecord access) =>
+        (access.LostDeletions?.Lasts(Snapshot.At) is true || access.LostRepairs?.Lasts(Snapshot.At) is true)
+        && (
+            access.Window.Samples.Any(sample => sample.Traffic.Writes.All > 0)
+            || !Raft.Memory.Outages.Keys.Any(process => process.Service == ServiceRecord.Proxy)
+        );
 
     public static ClientAnalysis Analyze(MemberAnalysis raft, HostAnalysis services, DiskAnalysis storage)
     {

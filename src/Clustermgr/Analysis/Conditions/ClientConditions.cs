@@ -119,7 +119,7 @@ internal static class ClientConditions
                     ]
             ),
             ConditionKind.DeletionsFail.Decide(
-                snapshot.Canaries.IsEmpty ? false : snapshot.IsKafkaUnavailable,
+                analysis.IsKafkaUnavailable,
                 () =>
                     [
                         "Deletions fail: the proxies cannot reach Kafka.",

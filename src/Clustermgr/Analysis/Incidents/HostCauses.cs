@@ -186,7 +186,7 @@ internal static class HostCauses
                     or RemediationAction.RestartProxy
                     or RemediationAction.RestartScheduler
         );
-        return (needsKafka, analysis.Snapshot.IsKafkaUnavailable) switch
+        return (needsKafka, analysis.Clients.IsKafkaUnavailable) switch
         {
             (false, _) => [.. steps, .. restarts],
             (true, true) => [new(RemediationAction.StartKafka), .. steps, .. restarts],

@@ -122,7 +122,7 @@ internal static class RepairCauses
                 new(
                     Messages.RepairStalled,
                     [
-                        .. analysis.Snapshot.IsKafkaUnavailable is true
+                        .. analysis.Clients.IsKafkaUnavailable is true
                             ? (RemediationStep[])[new(RemediationAction.StartKafka)]
                             : [],
                         new(RemediationAction.RestartScheduler),

@@ -14,6 +14,14 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     private const int Limited = 552,
         Oversized = 553;
 
+    /// <summary>The status of a deletion whose message did not reach Kafka.</summary>
+    private const int NotDeleted = 226;
+
+    public RequestCount Deletions { get; init; }
+
+    /// <summary>The messages that ask for the repair of a shard which a write or a read has missed.</summary>
+    public RequestCount RepairMessages { get; init; }
+
     /// <summary>Whether any successful request was counted. An access service counts the exporter's own reads, so from
     /// the second read on this is false only if its counters cannot be used.</summary>
     public bool HasSuccesses { get; init; }
@@ -26,8 +34,15 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     {
         var (writes, reads, cutShort, startedAt) = (default(RequestCount), default(RequestCount), 0L, 0.0);
         var (hasSuccesses, hidesApi) = (false, false);
+        var (deletions, repairs) = (default(RequestCount), default(RequestCount));
         await ReadAsync(body, MaxBytes, Parse, ct);
-        return new(writes, reads, cutShort, startedAt) { HasSuccesses = hasSuccesses, HidesApi = hidesApi };
+        return new(writes, reads, cutShort, startedAt)
+        {
+            HasSuccesses = hasSuccesses,
+            HidesApi = hidesApi,
+            Deletions = deletions,
+            RepairMessages = repairs,
+        };
 
         void Parse(ReadOnlySpan<byte> line)
         {
@@ -43,6 +58,24 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
                     || (api.EndsWith("access.alloc"u8) && responses.Status >= 500);
                 writes = isWrite ? writes.Add(responses) : writes;
                 reads = api.EndsWith("access.get"u8) ? reads.Add(responses) : reads;
+                if (api.EndsWith("access.delete"u8) && responses.Status is 200 or NotDeleted)
+                {
+                    var isLost = responses.Status == NotDeleted;
+                    deletions = deletions.Add(
+                        new RequestCount(isLost ? 0 : responses.Count, isLost ? responses.Count : 0)
+                    );
+                }
+            }
+
+            // Every message is counted without a reason, and a lost one a second time.
+            if (
+                line.StartsWith("blobstore_access_unhealth{"u8)
+                && FindLabel(line, "action=\""u8).SequenceEqual("repair.msg"u8)
+            )
+            {
+                var count = (long)(FindValue(line) ?? 0);
+                var isLost = FindLabel(line, "reason=\""u8).SequenceEqual("failed"u8);
+                repairs = repairs.Add(isLost ? new RequestCount(-count, count) : new RequestCount(count, 0));
             }
 
             if (

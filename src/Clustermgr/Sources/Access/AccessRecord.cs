@@ -37,6 +37,12 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>The requests at this address, across restarts of its process.</summary>
     public TrafficWindow Window { get; private init; } = TrafficWindow.None;
 
+    /// <summary>Null while deletions reach Kafka.</summary>
+    public MessageLoss? LostDeletions { get; private init; }
+
+    /// <summary>Null while repair messages reach Kafka.</summary>
+    public MessageLoss? LostRepairs { get; private init; }
+
     /// <summary>Null until a success was counted, or one process was read twice.</summary>
     public bool? CountsSuccesses { get; private init; }
 
@@ -84,7 +90,17 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
             return next with { Window = TrafficWindow.None, SwitchedAt = at };
         }
 
-        next = next with { CountsSuccesses = counters.HasSuccesses };
+        next = next with
+        {
+            CountsSuccesses = counters.HasSuccesses,
+            LostDeletions = MessageLoss.Advance(LostDeletions, counters.Deletions.Since(before.Deletions), writes, at),
+            LostRepairs = MessageLoss.Advance(
+                LostRepairs,
+                counters.RepairMessages.Since(before.RepairMessages),
+                writes,
+                at
+            ),
+        };
         // Growing counters belong to the same process. One sample is left out, in case they soon go back.
         return hasMoved || at - ReadAt > TrafficWindow.MaxReach
             ? next
