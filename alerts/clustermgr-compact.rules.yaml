@@ -371,7 +371,7 @@ groups:
       description: 'Its commit index is lower than within the last hour: its log or its disk has lost data.
         It must not become leader.'
 
-  # The scheduler retries a lost blob every 4 minutes. The error is transient while too many disks are unavailable.
+  # A lost blob is retried every 4 minutes at best. The error is transient while too many disks are unavailable.
   - alert: ClustermgrBlobsLost
     expr: |
       label_replace(max by (cluster, exported_cluster) (increase(clustermgr_lost_blob_errors_total[15m])) > 0

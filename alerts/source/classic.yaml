@@ -243,7 +243,7 @@
       description: *page_advice
       command: *page_command
 
-  # The scheduler retries a lost blob every 4 minutes. The error is transient while too many disks are unavailable.
+  # A lost blob is retried every 4 minutes at best. The error is transient while too many disks are unavailable.
   - alert: ClustermgrBlobsLost
     expr: |
       label_replace(max by (cluster, exported_cluster) (increase(clustermgr_lost_blob_errors_total[15m])) > 0

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
@@ -32,16 +33,7 @@ public sealed class SchedulerCollector(
     private int _failures;
     private SchedulerClient? _last;
 
-    private const string LostBlobs = "lost blobs";
-
-    /// <summary>The last value of each error counter, by scheduler.</summary>
-    private readonly Dictionary<(Uri Host, string Task), long> _errors = [];
-
-    /// <summary>Error totals over all schedulers, accumulated so that they never decrease. If a total fell when one
-    /// scheduler restarted, Prometheus would see a counter reset and count every error again.</summary>
-    private readonly Dictionary<string, long> _allErrors = (state.Snapshot.Scheduler.Reading?.Tasks ?? [])
-        .SelectMany(GetCounters)
-        .ToDictionary();
+    private readonly TaskErrorCounter _errors = new(state.Snapshot.Scheduler.Errors);
 
     /// <summary>Called with the URL of each scheduler that responds successfully and is not slow.</summary>
     public Action<Uri>? OnAnswer { get; init; }
@@ -98,7 +90,7 @@ public sealed class SchedulerCollector(
     private async Task<Answer<SchedulerReading>?> PollAsync(ImmutableArray<Uri> hosts, CancellationToken ct)
     {
         Answer<SchedulerReading>? failure = null;
-        SchedulerClient? follower = null;
+        List<(Uri Host, SchedulerReading? Reading)> followers = [];
         // Try the previous leader first, since it usually still leads.
         foreach (var host in hosts.OrderBy(host => host != _last?.Url))
         {
@@ -108,13 +100,8 @@ public sealed class SchedulerCollector(
             {
                 _last = client;
                 var others = hosts.Where(other => other != host).Select(other => ReadAsync(connect(other), ct));
-                var read = await Task.WhenAll(others);
-                var isFirst = _allErrors.Count == 0;
-                foreach (var (from, known) in read.Prepend((host, reading)))
-                {
-                    Count(from, known, isFirst);
-                }
-                Apply(client, WithAllErrors(reading), isForwarded: false, answer.At);
+                CountErrors([(host, reading), .. await Task.WhenAll(others)]);
+                Apply(client, reading, isForwarded: false, answer.At);
                 return null;
             }
             if (answer.Value is null)
@@ -124,18 +111,20 @@ public sealed class SchedulerCollector(
             }
             else
             {
-                follower ??= client;
+                followers.Add((host, answer.Value));
             }
         }
-        if (follower is null)
+        if (followers.Count == 0)
         {
             return failure;
         }
         // The leader may be neither registered nor configured, so query it through a follower.
+        var follower = connect(followers[0].Host);
         var forwarded = Complete(follower, await follower.GetLeaderStatsAsync(ct));
+        CountErrors([.. followers, (follower.Url, forwarded.Value is { IsFromLeader: true } ? forwarded.Value : null)]);
         if (forwarded.Value is { } leaderReading)
         {
-            Apply(follower, WithAllErrors(leaderReading), isForwarded: true, forwarded.At);
+            Apply(follower, leaderReading, isForwarded: true, forwarded.At);
         }
         else
         {
@@ -154,36 +143,18 @@ public sealed class SchedulerCollector(
     private async Task<(Uri, SchedulerReading?)> ReadAsync(SchedulerClient client, CancellationToken ct) =>
         (client.Url, Complete(client, await client.GetStatsAsync(ct)).Value);
 
-    /// <param name="isFirst">True in the first round, where existing errors count. For a host that appears later, only
-    /// new errors count.</param>
-    private void Count(Uri host, SchedulerReading? reading, bool isFirst)
+    /// <summary>While volumes are at risk, a repair can lack shards that will return.</summary>
+    private void CountErrors(IEnumerable<(Uri Host, SchedulerReading? Reading)> round)
     {
-        foreach (var (name, errors) in (reading?.Tasks ?? []).SelectMany(GetCounters))
-        {
-            var last = _errors.GetValueOrDefault((host, name), isFirst ? 0 : errors);
-            _errors[(host, name)] = errors;
-            _allErrors[name] = _allErrors.GetValueOrDefault(name) + (errors >= last ? errors - last : errors);
-        }
+        var (total, isBlobLost) = _errors.Add(
+            from read in round
+            where read.Reading is not null
+            select (read.Host, read.Reading),
+            clock.Now
+        );
+        isBlobLost &= !state.Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk);
+        state.Apply(before => before.Apply(total, isBlobLost));
     }
-
-    private static IEnumerable<(string Name, long Errors)> GetCounters(TaskReading task) =>
-        from counter in new[] { (Name: task.Task, task.Errors), (Name: LostBlobs, Errors: task.LostBlobErrors) }
-        where counter.Errors is not null
-        select (counter.Name, counter.Errors!.Value);
-
-    private SchedulerReading WithAllErrors(SchedulerReading reading) =>
-        new([
-            .. reading.Tasks.Select(task =>
-                task with
-                {
-                    Errors = GetSum(task.Task, task.Errors),
-                    LostBlobErrors = GetSum(LostBlobs, task.LostBlobErrors),
-                }
-            ),
-        ]);
-
-    private long? GetSum(string name, long? own) =>
-        own is { } errors ? _allErrors.GetValueOrDefault(name, errors) : null;
 
     private void Apply(SchedulerClient client, SchedulerReading reading, bool isForwarded, DateTimeOffset at) =>
         state.Apply(before => before.Apply(reading, client.Url.GetLeftPart(UriPartial.Authority), isForwarded, at));

@@ -66,6 +66,10 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         return text;
     }
 
+    /// <summary>Reads a string that is never shown. A missing field or another type yields null.</summary>
+    public string? FreeText(ReadOnlySpan<byte> name) =>
+        Find(name, default, Absent.Anywhere) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
+
     /// <summary>Reads the strings of an array. A missing field or another type yields an empty list.</summary>
     public IEnumerable<string> Texts(ReadOnlySpan<byte> name) =>
         Find(name, default, Absent.Anywhere) is { ValueKind: JsonValueKind.Array } list

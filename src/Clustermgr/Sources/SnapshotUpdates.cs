@@ -78,6 +78,11 @@ public static class SnapshotUpdates
             snapshot = snapshot.WithServices(services.RemoveRange(names));
         }
 
+        if (IsStale(snapshot.Scheduler.Errors?.ReadAt, settings.SchedulerInterval))
+        {
+            snapshot = snapshot with { Scheduler = snapshot.Scheduler with { Errors = null } };
+        }
+
         return IsStale(snapshot.Scheduler.ReadAt, settings.SchedulerInterval)
             ? snapshot with
             {

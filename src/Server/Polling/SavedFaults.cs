@@ -28,7 +28,8 @@ internal sealed record SavedFaults(
     MemberFault? MemberFault = null,
     SavedRequests[]? Requests = null,
     DateTimeOffset? SavedAt = null,
-    OutageSeries[]? Outages = null
+    OutageSeries[]? Outages = null,
+    DateTimeOffset? BlobLostAt = null
 )
 {
     /// <summary>Older faults may have paged and ended under another version, as after a rollback.</summary>
@@ -112,7 +113,8 @@ internal sealed record SavedFaults(
                         UpAt = snapshot.ToWallClock(series.UpAt),
                     }
                 ),
-            ]
+            ],
+            snapshot.ToWallClock(snapshot.Scheduler.BlobLostAt)
         );
     }
 
@@ -125,6 +127,10 @@ internal sealed record SavedFaults(
             start.Snapshot with
             {
                 ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],
+                Scheduler = start.Snapshot.Scheduler with
+                {
+                    BlobLostAt = BlobLostAt > start.Snapshot.At ? start.Snapshot.At : BlobLostAt,
+                },
                 Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt, isRecent),
                 DiskIo = Disks
                     .Where(_ => start.Snapshot.Settings.MeasuresDisks)

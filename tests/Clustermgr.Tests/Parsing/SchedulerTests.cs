@@ -37,13 +37,33 @@ public sealed class SchedulerTests : ClientTestBase
                 new TaskReading("manual_migrate", null, 0, 0, 0, null, null, null),
                 new TaskReading("volume_inspect", false, null, null, null, null, null, null),
                 new TaskReading("shard_repair", false, null, null, null, null, null, 0) { LostBlobErrors = 0 },
-                new TaskReading("blob_delete", false, null, null, null, null, null, 0),
+                new TaskReading("blob_delete", false, null, null, null, null, null, 0) { RecentTries = new(0, 0) },
                 new TaskReading("shard_disk_repair", false, 0, 0, 0, 0, 0, null),
             ],
             answer.Value!.Tasks
         );
         var forwarded = await StatsOfAsync(BodyOf("the same through a follower (forwarded)"));
         Assert.Equal(answer.Value.Tasks, forwarded.Value!.Tasks);
+    }
+
+    [Fact]
+    public async Task TheTriesOfBlobDeleteAreThoseOfTheLast15MinutesAndTheCurrentOne()
+    {
+        var path = Path.Combine(AppContext.BaseDirectory, "Recordings", "busy", "leader-stats.json");
+
+        var answer = await StatsOfAsync(await File.ReadAllTextAsync(path, Ct));
+
+        Assert.Equal(new(700, 23), answer.Value!.Task("blob_delete")!.RecentTries);
+    }
+
+    [Theory, InlineData("\"[1.2MiB 3]\""), InlineData("[1,2]"), InlineData("null")]
+    public async Task UnreadableTriesAreUnknownAndKeepTheErrors(string perMinute)
+    {
+        var answer = await StatsOfAsync(
+            $$$"""{"blob_delete":{"total_err_cnt":4,"failed_per_min":"[0 4]","success_per_min":{{{perMinute}}}}}"""
+        );
+
+        Assert.Equal((4, null), (answer.Value!.Tasks[0].Errors, answer.Value.Tasks[0].RecentTries));
     }
 
     /// <summary>A scheduler returns 502 when it forwards the request to a dead leader.</summary>

@@ -111,7 +111,7 @@ public sealed class SchedulerPollingTests : IDisposable
         Assert.InRange(CountErrors(polled), errorsBefore + 100, errorsBefore + 242);
 
         static long CountErrors(PollingFixture polled) =>
-            polled.Analysis.Snapshot.Scheduler.Reading!.Task("shard_repair")!.Errors!.Value;
+            polled.Analysis.Snapshot.Scheduler.Errors!.ByTask["shard_repair"];
     }
 
     /// <summary>No other scheduler takes over while the leading scheduler is down.</summary>

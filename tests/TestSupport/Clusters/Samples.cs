@@ -107,6 +107,7 @@ internal static class Samples
                 Host = "http://10.2.0.1:9800",
                 LeaderAnswers = true,
                 Reading = SchedulerSaid,
+                Errors = new(ImmutableDictionary<string, long>.Empty.Add("shard_repair", 7), null, 0.125, Now),
                 ReadAt = Now,
             },
             CodeModes = new([new(CodeMode.Find("Replica3OneAZ"), 0, long.MaxValue)]),

@@ -132,6 +132,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind SchedulerAuthRefused = new(Scope.Cluster, Role.Informational);
     public static readonly ConditionKind RepairStalled = new(Scope.Cluster);
     public static readonly ConditionKind DropStalled = new(Scope.Cluster);
+    public static readonly ConditionKind BlobMayBeLost = new(Scope.Cluster, Role.Informational);
     public static readonly ConditionKind RepairOffWithBrokenDisks = new(Scope.Task);
     public static readonly ConditionKind TaskSwitchIneffective = new(Scope.Task, Role.Informational);
     public static readonly ConditionKind TaskSwitchUnexpected = new(Scope.Task, Role.Informational);

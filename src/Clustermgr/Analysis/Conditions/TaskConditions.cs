@@ -14,6 +14,9 @@ internal static class TaskConditions
     /// <summary>clustermgr may list a dead scheduler as live for this long.</summary>
     private static readonly TimeSpan ListedAsLiveFor = TimeSpan.FromMinutes(4);
 
+    /// <summary>A lost blob may not be tried again for hours, so no error does not mean that it is back.</summary>
+    private static readonly TimeSpan LostBlobRetention = TimeSpan.FromDays(1);
+
     /// <summary>Tasks that can be disabled for a long time without any visible symptom.</summary>
     private static readonly ImmutableArray<string> TasksWithoutSymptoms =
     [
@@ -38,6 +41,14 @@ internal static class TaskConditions
             ),
             FindStalled(analysis, ConditionKind.RepairStalled, TaskReading.DiskRepair),
             FindStalled(analysis, ConditionKind.DropStalled, TaskReading.DiskDrop),
+            ConditionKind.BlobMayBeLost.Decide(
+                snapshot.At - snapshot.Scheduler.BlobLostAt < LostBlobRetention,
+                () =>
+                    [
+                        "Within the last day, a repair found too few shards to rebuild a blob.",
+                        "Search the logs of the schedulers for \"shard may be lost\". Do not pull or wipe any disk.",
+                    ]
+            ),
             .. FindSwitches(
                 snapshot,
                 ConditionKind.RepairOffWithBrokenDisks,

@@ -2,10 +2,12 @@ using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Scheduler;
 
-/// <summary>Parses /stats and /stats/leader. Unknown fields are skipped: they differ between releases, and the
-/// per-minute statistics are free text.</summary>
+/// <summary>Parses /stats and /stats/leader. Unknown fields are skipped: they differ between releases.</summary>
 internal static class SchedulerParser
 {
+    /// <summary>The window of the rule RepairFailing.</summary>
+    private const int RecentMinutes = 15;
+
     private static readonly ImmutableArray<string> TaskNames =
     [
         TaskReading.DiskRepair,
@@ -14,7 +16,7 @@ internal static class SchedulerParser
         "manual_migrate",
         "volume_inspect",
         "shard_repair",
-        "blob_delete",
+        TaskReading.BlobDelete,
         "shard_disk_repair",
     ];
 
@@ -62,7 +64,29 @@ internal static class SchedulerParser
                 name == "shard_repair"
                     ? task.Texts("err_stats"u8).Select(CountLostBlobs).FirstOrDefault(count => count > 0)
                     : null,
+            RecentTries =
+                name == TaskReading.BlobDelete
+                && SumRecent(task.FreeText("success_per_min"u8)) is { } succeeded
+                && SumRecent(task.FreeText("failed_per_min"u8)) is { } failed
+                    ? new(succeeded, failed)
+                    : null,
         };
+
+    /// <summary>Sums the last entries of a list such as "[0 3 1]", which ends with the current, incomplete minute.
+    /// </summary>
+    private static long? SumRecent(string? perMinute)
+    {
+        var sum = 0L;
+        foreach (var entry in (perMinute ?? "").Trim('[', ']').Split(' ').TakeLast(RecentMinutes + 1))
+        {
+            if (!uint.TryParse(entry, CultureInfo.InvariantCulture, out var count))
+            {
+                return null;
+            }
+            sum += count;
+        }
+        return sum;
+    }
 
     /// <summary>Extracts the count from an err_stats entry such as "shard may be lost: 12.00%[5]".</summary>
     private static long CountLostBlobs(string entry) =>

@@ -20,9 +20,13 @@ public sealed record TaskReading(
 {
     public const string DiskRepair = "disk_repair",
         DiskDrop = "disk_drop",
-        ShardDiskRepair = "shard_disk_repair";
+        ShardDiskRepair = "shard_disk_repair",
+        BlobDelete = "blob_delete";
 
     /// <summary>The shard_repair errors in which too few shards were left to rebuild a blob; null for other
     /// tasks.</summary>
     public long? LostBlobErrors { get; init; }
+
+    /// <summary>The tries of blob_delete in the last 15 minutes; null for other tasks, or if unreadable.</summary>
+    public RequestCount? RecentTries { get; init; }
 }

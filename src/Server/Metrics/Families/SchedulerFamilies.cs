@@ -100,15 +100,25 @@ internal static class SchedulerFamilies
             "Errors of a background task, summed over all schedulers.",
             "/stats: total_err_cnt of shard_repair and blob_delete. A scheduler resets its count when it restarts. "
                 + Absent,
-            GetTasks,
-            (lines, task) => lines.Add(task.Errors, task.Task)
+            analysis =>
+                (analysis.Snapshot.Scheduler.Errors?.ByTask ?? []).OrderByDescending(
+                    task => task.Key,
+                    StringComparer.Ordinal
+                ),
+            (lines, task) => lines.Add(task.Value, task.Key)
+        ),
+        PerCluster(
+            "clustermgr_blob_delete_failure_ratio",
+            "Share of the tries of blob_delete that failed in the last 15 minutes, over all schedulers.",
+            $"/stats: success_per_min and failed_per_min. {Absent} Also absent without tries.",
+            analysis => analysis.Snapshot.Scheduler.Errors?.FailedDeletionShare
         ),
         PerCluster(
             "clustermgr_lost_blob_errors_total",
             "Repairs that found too few intact pieces to rebuild a blob, summed over all schedulers.",
             "/stats: \"shard may be lost\" in err_stats of shard_repair. The scheduler retries a lost blob, "
                 + $"and each attempt counts again. {Absent}",
-            analysis => GetTasks(analysis).Max(task => task.LostBlobErrors)
+            analysis => analysis.Snapshot.Scheduler.Errors?.LostBlobs
         ),
     ];
 

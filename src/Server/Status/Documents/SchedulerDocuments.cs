@@ -19,7 +19,7 @@ internal sealed class TaskDocument(ClusterAnalysis analysis, TaskReading task)
     public long? Total => _jobs.Total;
 
     public long? Done => _jobs.Done;
-    public long? Errors => task.Errors;
+    public long? Errors => analysis.Snapshot.Scheduler.Errors?.Find(task.Task);
 }
 
 internal sealed class DiskProgressDocument(ClusterAnalysis analysis, DiskProgress disk)

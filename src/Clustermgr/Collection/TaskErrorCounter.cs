@@ -1,0 +1,60 @@
+using Clustermgr.Sources;
+using Clustermgr.Sources.Scheduler;
+
+namespace Clustermgr.Collection;
+
+/// <summary>Adds up the errors that each scheduler counts for itself. The errors that exist in the first round count.
+/// Of a scheduler that is first read later, only new errors count.</summary>
+/// <param name="start">The totals from before a reload.</param>
+internal sealed class TaskErrorCounter(TaskErrors? start)
+{
+    /// <summary>The last reading of each task, by scheduler. The leader has no address here, because it may be read
+    /// directly or through a follower.</summary>
+    private readonly Dictionary<(Uri? Follower, string Task), TaskReading> _last = [];
+
+    private TaskErrors? _total = start;
+
+    /// <returns>The new totals, and whether a blob was reported lost since a scheduler's previous reading.</returns>
+    public (TaskErrors Total, bool IsBlobLost) Add(
+        IEnumerable<(Uri Host, SchedulerReading Reading)> round,
+        DateTimeOffset at
+    )
+    {
+        var (byTask, lostBlobs, isBlobLost) = (_total?.ByTask ?? [], _total?.LostBlobs, false);
+        List<RequestCount?> deletions = [];
+        foreach (var (host, reading) in round)
+        {
+            foreach (var task in reading.Tasks)
+            {
+                var key = (reading.IsFromLeader ? null : host, task.Task);
+                var last = _last.GetValueOrDefault(key);
+                _last[key] = task;
+                if (task.Errors is { } errors)
+                {
+                    byTask = byTask.SetItem(
+                        task.Task,
+                        byTask.GetValueOrDefault(task.Task) + CountNew(errors, last?.Errors)
+                    );
+                }
+                if (task.LostBlobErrors is { } lost)
+                {
+                    var added = CountNew(lost, last?.LostBlobErrors);
+                    lostBlobs = (lostBlobs ?? 0) + added;
+                    isBlobLost |= added > 0 && last is not null;
+                }
+            }
+            deletions.Add(reading.Task(TaskReading.BlobDelete)?.RecentTries);
+        }
+        var tries = deletions.Contains(null)
+            ? default
+            : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
+        _total = new(byTask, lostBlobs, tries.FailedShare, at);
+        return (_total, isBlobLost);
+    }
+
+    /// <summary>A count that has fallen belongs to a new process.</summary>
+    private long CountNew(long count, long? last) =>
+        last is not { } before ? (_total is null ? count : 0)
+        : count >= before ? count - before
+        : count;
+}
