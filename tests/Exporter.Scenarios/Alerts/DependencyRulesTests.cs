@@ -10,9 +10,9 @@ public sealed class DependencyRulesTests
     {
         var series = new Dictionary<string, string>
         {
-            ["""kafka_consumergroup_lag{partition="0",topic="shard_repair"}"""] = lag,
-            ["""kafka_consumergroup_lag{partition="1",topic="shard_repair"}"""] = lag,
-            ["""kafka_consumergroup_lag{partition="0",topic="blob_delete"}"""] = "9000000",
+            ["""kafka_topic_partition_consume_lag{cluster_id="1",partition="0",topic="shard_repair"}"""] = lag,
+            ["""kafka_topic_partition_consume_lag{cluster_id="1",partition="1",topic="shard_repair"}"""] = lag,
+            ["""kafka_topic_partition_consume_lag{cluster_id="1",partition="0",topic="blob_delete"}"""] = "9000000",
             ["""node_filesystem_avail_bytes{mountpoint="/var/lib/clustermgr"}"""] = free,
             ["""node_filesystem_size_bytes{mountpoint="/var/lib/clustermgr"}"""] = "100",
         };

@@ -25,4 +25,30 @@ public sealed class ProcedureTests
         Assert.Empty(last!.FindAlerts().Select(alert => alert.Name));
         Assert.Empty(last!.Paging.Open);
     }
+
+    [Theory, Trait(Tier.Name, Tier.Sweeps), InlineData(true), InlineData(false)]
+    public void TheSilencesForMaintenanceLeaveNoTicketOnABusyCluster(bool isCompact)
+    {
+        var incident = Incidents.Named("a-host-of-a-busy-cluster-is-stopped-for-maintenance");
+        var manual = AlertFiles.Text("docs/operations.md").Split("## Planned maintenance")[1].Split("\n## ")[0];
+        var (commands, classic) = (manual.Split("cluster=NAME ")[^2..], manual.Split("With the classic rules")[1]);
+        string[] silences = [commands[0], isCompact ? commands[1] : classic];
+
+        var firings = (isCompact ? Matrix.CompactTimeline(incident) : Matrix.Timeline(incident)).Firings;
+
+        Assert.Equal(5, firings.DistinctBy(firing => firing.Labels + firing.Alert).Count());
+        Assert.All(firings, firing => Assert.Contains(silences, silence => Matches(silence.Split('\n')[0], firing)));
+        // The manual lets the second silence last 30 minutes longer than the work, which ends at 70:00.
+        Assert.All(firings, firing => Assert.True(firing.To < TimeSpan.FromMinutes(100), $"{firing}"));
+    }
+
+    private static bool Matches(string silence, Firing firing) =>
+        Regex
+            .Matches(
+                silence
+                    .Replace("BLOBNODE_URL", "http://10.1.0.1:8889", StringComparison.Ordinal)
+                    .Replace("IDC", "z0", StringComparison.Ordinal),
+                @"(\w+)=~?""?([^""' ]+)"
+            )
+            .All(matcher => Regex.IsMatch(firing.GetLabel(matcher.Groups[1].Value), $"^({matcher.Groups[2]})$"));
 }
