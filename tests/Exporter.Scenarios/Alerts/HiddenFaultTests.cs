@@ -52,6 +52,7 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
         ["a disk is repaired"] = end =>
             $"{Begin - 200} disk 10 broken; {Begin - 100} disk 10 repaired; {Begin + 400} disk 13 broken; {Begin + 500} disk 13 repaired",
         ["a disk is dropped"] = end => $"{Begin - 200} disk 13 dropping; {Begin + 400} disk 13 dropped",
+        ["blobs are deleted, compacted and repaired"] = _ => "1 busy on",
         [Transfers] = end => Repeat(100, 200, end, at => $"{at} hand over"),
     };
 

@@ -21,6 +21,7 @@ internal sealed partial class MeasuredRun : IDisposable
         _start = _clock.GetUtcNow();
         Cluster = new((options ?? new()) with { FirstLeader = 1, SchedulersRun = false }, _clock);
         IncidentSteps.Do(Cluster, ["traffic", "100"]);
+        IncidentSteps.Do(Cluster, ["busy", "on"]);
         var access = Cluster.State.Services.Where(service => service.Name == "ACCESS");
         var cluster = StatusCliFixture.Config(Cluster) with { Access = [.. access.Select(one => new Uri(one.Host))] };
         var config = new ExporterConfig { Clusters = [cluster], RuleSettings = new(RuleProfile.Compact, []) };

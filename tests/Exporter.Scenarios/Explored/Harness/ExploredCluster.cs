@@ -42,6 +42,7 @@ internal sealed class ExploredCluster : IDisposable
             },
             Clock
         );
+        Do("busy on");
         if (seed % 7 >= 5)
         {
             Do($"firewall {(seed % 7 == 5 ? "drop" : "reject")}");

@@ -46,6 +46,7 @@ internal sealed class SidecarSite : IDisposable
             _clock
         );
         IncidentSteps.Do(_cluster, ["traffic", "10"]);
+        IncidentSteps.Do(_cluster, ["busy", "on"]);
         _alertmanager = new(_clock);
         _nodes = [.. Enumerable.Range(1, members)];
     }
