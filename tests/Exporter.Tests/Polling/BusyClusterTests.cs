@@ -139,6 +139,15 @@ public sealed class BusyClusterTests : IDisposable
         Do("service SCHEDULER off z1", "repair lost", "repair lost", "repair normal", "service SCHEDULER on z1");
         Run(40);
 
+        // The leader keeps its counts, and is read through the follower for a while.
+        foreach (var fault in (string[])["blocked", "none"])
+        {
+            Do($"process SCHEDULER {fault} z0");
+            Run(70);
+            Assert.Equal(fault == "blocked", Analysis.Snapshot.Scheduler.IsForwarded);
+            Assert.Equal(2, Analysis.Snapshot.Scheduler.Errors!.LostBlobs);
+        }
+
         Do("process SCHEDULER hung z0", "repair lost", "repair normal");
         Run(150);
         Assert.Null(Analysis.Snapshot.Scheduler.Reading);
@@ -150,7 +159,6 @@ public sealed class BusyClusterTests : IDisposable
 
         Do("process SCHEDULER none z0");
         Run(70);
-        Assert.Equal(2, Analysis.Snapshot.Scheduler.Reading!.Task("shard_repair")!.LostBlobErrors);
         Assert.Equal(3, Analysis.Snapshot.Scheduler.Errors!.LostBlobs);
     }
 
