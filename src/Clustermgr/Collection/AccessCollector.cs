@@ -18,6 +18,8 @@ public sealed class AccessCollector(
 
     private static readonly TimeSpan OneOffWindow = TimeSpan.FromSeconds(2);
 
+    private const int MaxExtraWindows = 3;
+
     /// <summary>The clusters of a service are listed again once in this many rounds.</summary>
     private const int ListingRounds = 30;
 
@@ -35,12 +37,27 @@ public sealed class AccessCollector(
         return true;
     }
 
-    /// <summary>Takes the two samples that a rate needs, for a one-off check.</summary>
+    /// <summary>Takes the two samples that a rate needs, for a one-off check. It measures longer while too few
+    /// requests have failed to tell a fault from a stray error.</summary>
     public async Task MeasureAsync(CancellationToken ct)
     {
         await CollectAsync(ct);
-        await clock.DelayAsync(OneOffWindow, ct);
-        await CollectAsync(ct);
+        for (
+            var extra = 0;
+            extra == 0 || (extra <= MaxExtraWindows && state.Snapshot.Access.All.Any(IsUndecided));
+            extra++
+        )
+        {
+            await clock.DelayAsync(OneOffWindow, ct);
+            await CollectAsync(ct);
+        }
+    }
+
+    private bool IsUndecided(AccessRecord access)
+    {
+        var sum = Traffic.Sum(access.Window.Samples.Select(sample => sample.Traffic));
+        var share = state.Snapshot.Settings.Paging.FailingShare;
+        return new[] { sum.Writes, sum.Reads }.Any(count => count.FailedShare >= share && !count.Fails(share));
     }
 
     private async Task<AccessRecord> ReadAsync(

@@ -66,7 +66,7 @@ internal readonly record struct ExitRule(
         {
             return worst == Severity.Page ? ClusterState.Page : ClusterState.Ticket;
         }
-        return report is StatusReport { Unread: not null } ? ClusterState.Unknown : ClusterState.Healthy;
+        return report is StatusReport { Doubt: not null } ? ClusterState.Unknown : ClusterState.Healthy;
     }
 
     /// <summary>The numeric values are the exit codes of Nagios plugins.</summary>

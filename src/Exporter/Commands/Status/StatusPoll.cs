@@ -173,6 +173,7 @@ internal sealed class StatusPoll(
         {
             report = report.WithUnread([.. unread.Distinct()]);
         }
+        report = report.CheckSample();
         var alerts = OneOffCheck.Evaluate(_rules, report.Analysis);
         return report with { Status = report.Status with { Evaluated = alerts } };
 

@@ -24,8 +24,8 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
 
     public bool IsImpactUnknown { get; init; }
 
-    /// <summary>Says which reads missed their deadline; null if all finished.</summary>
-    public string? Unread { get; private init; }
+    /// <summary>Why the check gives no all-clear, such as reads that missed their deadline; null if it may.</summary>
+    public string? Doubt { get; private init; }
 
     /// <summary>The alerts from a running exporter; null if none was queried.</summary>
     public ExporterAlerts? Alerts { get; init; }
@@ -54,13 +54,13 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
         {
             var polled = Status.Verdict;
             if (
-                Unread is not null
+                Doubt is not null
                 && polled.Kind != VerdictKind.Unknown
                 && Status.Incidents.IsEmpty
                 && Counts == default
             )
             {
-                return new(VerdictKind.Unknown, $"cannot tell, {Unread}");
+                return new(VerdictKind.Unknown, $"cannot tell, {Doubt}");
             }
             var now =
                 polled.Kind != VerdictKind.Healthy ? polled
@@ -74,22 +74,44 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
                 : new(
                     Impact.IsHarmful ? VerdictKind.Findings : now.Kind,
                     $"without it {(IsImpactUnknown && !Impact.IsHarmful ? "something may be lost, see the notes" : Impact.Describe())}; "
-                        + $"now {now.Text}"
+                        + (now.Text.Contains(" now", StringComparison.Ordinal) ? now.Text : $"now {now.Text}")
                 );
         }
     }
 
+    public StatusReport WithUnread(List<string> reads) =>
+        WithDoubt(
+            $"{string.Join(", ", reads)} could not be read in time",
+            "ask a running exporter with --exporter=URL, or raise the timeout"
+        );
+
+    /// <summary>Withdraws the all-clear if every write of the sample has failed, and they were too few to prove an
+    /// outage.</summary>
+    public StatusReport CheckSample() =>
+        Analysis.Clients
+            is {
+                Shown.Writes: { Answer: ClientCan.Yes, Obstacle: null },
+                Requests.Writes.Recent: { Failed: > 0 and var failed, Succeeded: 0 }
+            }
+            ? WithDoubt(
+                $"no write succeeded in the sample, and {failed} failed",
+                "run status again, or ask a running exporter with --exporter=URL"
+            )
+            : this;
+
     /// <summary>Withdraws the all-clear for writes, unless real ones were seen to succeed.</summary>
-    public StatusReport WithUnread(List<string> reads)
+    private StatusReport WithDoubt(string doubt, string advice)
     {
-        var (clients, unread) = (Analysis.Clients, $"{string.Join(", ", reads)} could not be read in time");
+        var clients = Analysis.Clients;
         var isAssumed =
             clients is { Writes: { Answer: ClientCan.Yes, Obstacle: null }, Requests.Writes.IsFresh: false };
         return this with
         {
-            Status = isAssumed ? new(new ClusterAnalysis(clients with { Writes = null })) : Status,
-            Unread = unread,
-            Notes = Notes.Add($"{unread}; ask a running exporter with --exporter=URL, or raise the timeout"),
+            Status = isAssumed
+                ? new(new ClusterAnalysis(clients with { Writes = null, Latest = (null, clients.Latest.Reads) }))
+                : Status,
+            Doubt = doubt,
+            Notes = Notes.Add($"{doubt}; {advice}"),
         };
     }
 
