@@ -16,6 +16,9 @@ public static class Messages
     public static Message No => Of($"no");
     public static Message AtRisk => Of($"at risk");
     public static Message OnAndOff => Of($"intermittently");
+    public static Message RecoveredForNow => Of($"recovered for now");
+    public static Message RequestsHaveRecovered => Of($"Requests have recovered for now");
+    public static Message HaveFailedOnAndOff => Of($"they were failing on and off");
     public static Message OnlyCached => Of($"only cached volumes");
 
     public static Message OnlyCachedIn(string idcs) => Of($"only cached volumes in {idcs}");
@@ -178,6 +181,8 @@ public static class Messages
     public static Message NoVolumeAllocatable => Of($"no volume can be allocated");
 
     public static Message NoCauseFound => Of($"no cause was found");
+
+    public static Message AllBlobnodesRefuse => Of($"all blobnodes refuse connections");
 
     public static Message IdcHung(string idcs) => Of($"all blobnodes in {idcs} are hung");
 
@@ -401,8 +406,17 @@ public static class Messages
     public static Message GiveUpDisk(Message disks) =>
         Of($"If the device is dead, mark disk {disks} broken, so that it is repaired.");
 
-    public static Message FindCause(Message access) =>
-        Of($"Follow the runbook: blobstore_access_unhealth of {access} names failing hosts.");
+    public static Message FindCause(Message done, Message notDone, Message access) =>
+        Of($"Checked: {done}. Not checked: {notDone}. Read the log of {access}.");
+
+    public static Message TheMembers => Of($"members");
+    public static Message TheBlobnodes => Of($"blobnodes");
+    public static Message TheProxies => Of($"proxies");
+    public static Message TheDiskIo => Of($"disk I/O");
+    public static Message TheAccessNetwork => Of($"the network of the access services");
+
+    public static Message StartBlobnodesOrCheckFirewall(Message names) =>
+        Of($"Start the blobnodes {names}. If they run, check the firewall between them and the exporter.");
 
     public static Message Wait(Message reason) => Of($"Wait: {reason}.");
 

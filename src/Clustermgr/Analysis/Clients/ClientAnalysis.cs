@@ -206,6 +206,10 @@ public sealed record ClientAnalysis(
         {
             Tried = latest?.Tried,
             LastWorkedAt = latest?.LastWorkedAt,
+            HasRecovered =
+                latest?.Obstacle is null
+                && !unsteady.Any(access => kind(Requests.GetVerdicts(access)).MayBeLucky)
+                && !all.MayBeLucky,
             FailedPercent = all.MayBeLucky ? Requests.GetFailedPercent(all.Current) : null,
             Failing =
             [

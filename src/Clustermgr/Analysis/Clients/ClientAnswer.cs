@@ -23,6 +23,9 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// that was briefly hung rejects clients only until it has refreshed its disk statistics.</summary>
     public bool? IsLasting { get; init; } = false;
 
+    /// <summary>Whether no request fails now, and the answer only waits to see whether failures return.</summary>
+    internal bool HasRecovered { get; init; }
+
     /// <summary>True for reads without a proxy, which work for the volumes that an access service has cached.</summary>
     internal bool NeedsCache { get; init; }
 
@@ -40,6 +43,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
         Answer switch
         {
             ClientCan.Yes when Obstacle is not null => Messages.AtRisk,
+            ClientCan.Sometimes when HasRecovered => Messages.RecoveredForNow,
             ClientCan.Sometimes when NeedsCache && Failing.IsEmpty => Where.IsEmpty
                 ? Messages.OnlyCached
                 : Messages.OnlyCachedIn(JoinedWhere),
@@ -56,7 +60,15 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
         string.Join("; ", Failing.Select(canary => $"requests to {canary.Name} fail ({canary.Error})"));
 
     /// <summary>The obstacle as text, or the canary errors if no cause is known. Empty without an obstacle.</summary>
-    public Message Reason => Conclusion ?? Message.Verbatim(Errors);
+    public Message Reason =>
+        Conclusion
+        ?? this switch
+        {
+            { HasRecovered: true } => Messages.FailuresReturn,
+            // Only writes have failed elsewhere too, so the dead proxies alone put these requests at risk.
+            { Obstacle: WriteObstacle.Requests, Failing.IsEmpty: true } => Messages.AllProxiesOffline,
+            _ => Message.Verbatim(Errors),
+        };
 
     /// <summary>The obstacle as text; null if there is no obstacle, or only requests show a failure.</summary>
     internal Message? Conclusion =>

@@ -161,10 +161,14 @@ public static class IncidentFinder
         }
         if (impact >= Impact.ClientsSoon)
         {
-            // Missing proxies always affect clients, even if an earlier cause was already blamed for their failures.
-            // The measured share is the other cause's.
-            (impact, impactText) = explained.Exists(condition => condition.Kind == ConditionKind.ProxiesDown)
-                ? DescribeImpact(ClientAnswers.FromProxies(analysis.Services), reads: null)
+            // Missing proxies and access services always affect clients, even if an earlier cause was already blamed
+            // for their failures. The measured share is the other cause's.
+            (impact, impactText) =
+                explained.Exists(condition => condition.Kind == ConditionKind.ProxiesDown)
+                    ? DescribeImpact(ClientAnswers.FromProxies(analysis.Services), reads: null)
+                : analysis.Clients.Requests.AreAllDead
+                && explained.Exists(condition => condition.Kind == ConditionKind.AccessUnresponsive)
+                    ? (Impact.AllClients, Messages.NoClientCanWriteOrRead)
                 : (cause.Impact, cause.ImpactText);
         }
         return new(

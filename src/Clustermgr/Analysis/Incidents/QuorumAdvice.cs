@@ -7,24 +7,27 @@ internal static class QuorumAdvice
 {
     private static readonly RemediationStep WaitForQuorum = RemediationStep.Wait(Messages.WaitForQuorum);
 
-    /// <summary>While the quorum is lost, inserts a wait before the first step that starts such a process.</summary>
-    public static IEnumerable<Incident> Apply(List<Incident> found)
-    {
-        var isLost = found.Exists(incident => incident.Cause == "quorum_lost");
-        return found.Select(incident =>
-            isLost && incident.Remediation.Any(NeedsQuorum)
-                ? incident with
-                {
-                    Remediation = incident.Remediation.Insert(
-                        incident.Remediation.TakeWhile(step => !NeedsQuorum(step)).Count(),
-                        WaitForQuorum
-                    ),
-                }
-                : incident
-        );
-    }
+    /// <summary>While an incident forbids starting such a process, inserts a wait before the first step that does.
+    /// </summary>
+    public static IEnumerable<Incident> Apply(List<Incident> found) =>
+        found.Exists(incident => incident.Never?.SaysSameAs(Messages.NeverRestartServices) is true)
+            ? found.Select(AddWait)
+            : found;
 
     public static bool IsWait(RemediationStep step) => step == WaitForQuorum;
+
+    /// <summary>The page of one host or service has the narrowed incident.</summary>
+    private static Incident AddWait(Incident incident) =>
+        incident.Remediation.Any(NeedsQuorum)
+            ? incident with
+            {
+                Remediation = incident.Remediation.Insert(
+                    incident.Remediation.TakeWhile(step => !NeedsQuorum(step)).Count(),
+                    WaitForQuorum
+                ),
+                Narrow = subject => incident.Narrow(subject) is { } own ? AddWait(own) : null,
+            }
+            : incident;
 
     private static bool NeedsQuorum(RemediationStep step) =>
         step.Action

@@ -19,6 +19,12 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
     /// <summary>Whether a target that seems unreachable may only be hung, so that a restart would help.</summary>
     internal bool MayBeHung { get; init; }
 
+    /// <summary>Whether targets that seem to be down may only be behind a new firewall.</summary>
+    internal bool MayBeBlocked { get; init; }
+
+    /// <summary>What the exporter has examined in its search for a cause, and what it has not.</summary>
+    internal (Message Checked, Message Unchecked) Search { get; init; }
+
     /// <summary>Whether all members are read-only. Since June 2026, that can come from a key which overrides their
     /// files.</summary>
     internal bool IsClusterWide { get; init; }
@@ -72,6 +78,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.ConnectExporter => Messages.ConnectExporter,
             RemediationAction.GiveSecret => Messages.GiveSecret(Names),
             RemediationAction.RestoreIdc => Messages.RestoreIdc(Names),
+            RemediationAction.StartBlobnodes when MayBeBlocked => Messages.StartBlobnodesOrCheckFirewall(Names),
             RemediationAction.StartBlobnodes when Targets.Length == 1 => Messages.StartBlobnode(Names),
             RemediationAction.StartBlobnodes => Messages.StartBlobnodes(Names),
             RemediationAction.StartProxy => Messages.StartProxy(Names),
@@ -109,7 +116,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.WatchDisk => Messages.WatchDisk(Names),
             RemediationAction.FindDisk => Messages.FindDisk(Names),
             RemediationAction.ConnectAccess => Messages.ConnectAccess(Names),
-            RemediationAction.FindCause => Messages.FindCause(Names),
+            RemediationAction.FindCause => Messages.FindCause(Search.Checked, Search.Unchecked, Names),
         };
 #pragma warning restore CS8524
 }

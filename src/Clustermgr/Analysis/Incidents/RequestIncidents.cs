@@ -70,15 +70,20 @@ internal static class RequestIncidents
             last.Cause == "cause_unknown" && (writes?.FailedPercent ?? reads?.FailedPercent) is not null
                 ? Messages.NoCauseFound
                 : Messages.FailuresReturn;
+        var haveRecovered = new[] { writes, reads }.All(answer =>
+            answer is null or { Obstacle: null } or { HasRecovered: true }
+        );
         var pause = new Incident(
             last.Cause,
             last.Subjects,
             impact,
-            Titles.Create(text, fault),
+            haveRecovered
+                ? Titles.Create(Messages.RequestsHaveRecovered, Messages.HaveFailedOnAndOff)
+                : Titles.Create(text, fault),
             [
                 last.IsRecovery
                     ? RemediationStep.Wait(Messages.WaitForClients)
-                    : new(RemediationAction.FindCause, [.. services]),
+                    : CauseSearch.CreateStep(analysis, [.. services]),
             ],
             Never: null,
             Messages.FixedWritesAndReads,

@@ -54,6 +54,13 @@ internal static class StorageCauses
     public static IEnumerable<Fault> FindUnexplained(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
+        if (
+            analysis.Clients.Writes is { IsUnexplained: true }
+            && CauseSearch.FindRefusingBlobnodes(analysis) is { } all
+        )
+        {
+            return [all];
+        }
         var isRecovering =
             analysis.Raft.AreHeartbeatsUnreliable(snapshot.At)
             || snapshot.Canaries.Any(canary => snapshot.At - canary.UnresponsiveAt < ClientsRecoverWithin)
@@ -73,9 +80,7 @@ internal static class StorageCauses
                 select access.Name
             ),
         ];
-        return failing.IsEmpty
-            ? []
-            : [new(Messages.NoCauseFound, new RemediationStep(RemediationAction.FindCause, failing))];
+        return failing.IsEmpty ? [] : [new(Messages.NoCauseFound, CauseSearch.CreateStep(analysis, failing))];
     }
 
     /// <summary>Clients write to the volumes that the proxies hold, so a lack of volumes is a cause only once writes

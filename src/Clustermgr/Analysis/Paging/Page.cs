@@ -49,6 +49,10 @@ public sealed record Page(
     [JsonIgnore]
     public ImmutableArray<RemediationStep> Remediation { get; internal init; } = [];
 
+    /// <summary>The last remediation that had more to do than waiting.</summary>
+    [JsonIgnore]
+    public ImmutableArray<RemediationStep> LastActions { get; internal init; } = [];
+
     /// <summary>False for a page that was restored or overruled, until its fault has lasted again. A stored page may
     /// have resolved long ago.</summary>
     [JsonIgnore]

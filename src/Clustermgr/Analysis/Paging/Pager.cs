@@ -149,6 +149,9 @@ internal sealed class Pager(
             Advice = incident?.Advise(sentences) ?? Incident.Join(sentences.Skip(1)),
             Cause = seen[0].Incident?.Cause,
             Remediation = incident?.Remediation ?? [],
+            LastActions = incident?.Remediation.Any(step => step.Action != RemediationAction.Wait) is true
+                ? [.. incident.Instructions]
+                : page.LastActions,
             Conditions = [.. seen.SelectMany(candidate => candidate.Needs).Select(kind => kind.Name).Distinct()],
             Scope = seen.Min(candidate => candidate.Scope) ?? (_evidence.AreWritesClear ? null : page.Scope),
         };

@@ -124,7 +124,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         [
             (lost, "would lose data"),
             (stopped, "would accept no writes"),
-            (lost + stopped == 0 ? _halfLost : 0, "would lack half of their parity"),
+            (lost + stopped == 0 ? _halfLost : 0, $"would lack half of {(_halfLost == 1 ? "its" : "their")} parity"),
         ];
         return impacts
             .Where(impact => impact.Volumes > 0)

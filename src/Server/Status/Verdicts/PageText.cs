@@ -43,7 +43,7 @@ internal sealed record PageText(string Title, string Advice)
                 "Replace the disk when disk show says that it may be pulled."
             );
         }
-        var steps = page.Remediation.IsEmpty ? "Follow the runbook." : string.Join(' ', page.Remediation);
+        var steps = page.LastActions.IsEmpty ? "Follow the runbook." : string.Join(' ', page.LastActions);
         return new(
             Incident.Shorten(title),
             Incident.Shorten($"The fault is not seen right now. If it returns: {steps}")
