@@ -18,7 +18,8 @@ internal sealed class IncidentArchive(TimeProvider time)
 
     public IEnumerable<IncidentRecorder> Recorders => _recorders.Values;
 
-    public IncidentRecorder GetRecorder(string cluster) => _recorders.GetOrAdd(cluster, name => new(name, Add));
+    public IncidentRecorder GetRecorder(string cluster) =>
+        _recorders.GetOrAdd(cluster, name => new(name, Add) { IsFinished = IsFinished });
 
     public void Restore(SavedCluster saved) =>
         // A crash between writing the two history files can leave an incident both open and finished.
@@ -27,9 +28,12 @@ internal sealed class IncidentArchive(TimeProvider time)
             Add,
             saved with
             {
-                Incidents = saved.Incidents.RemoveAll(open => Finished.Any(over => over.Record.Id == open.Id)),
+                Incidents = saved.Incidents.RemoveAll(open => IsFinished(open.Id)),
             }
-        );
+        )
+        {
+            IsFinished = IsFinished,
+        };
 
     /// <summary>Keeps recording the given clusters, and closes the open incidents of all others.</summary>
     public void Keep(IEnumerable<string> clusters)
@@ -79,4 +83,6 @@ internal sealed class IncidentArchive(TimeProvider time)
             Finished = [.. all.Where(kept.Contains)];
         }
     }
+
+    private bool IsFinished(string id) => Finished.Any(incident => incident.Record.Id == id);
 }

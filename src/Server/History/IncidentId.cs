@@ -17,15 +17,11 @@ internal static class IncidentId
     /// <summary>Returns the incident with this id, or all whose ids begin with it.</summary>
     public static List<IncidentRecord> Find(IEnumerable<IncidentRecord> records, string id)
     {
-        if (
-            id.Length != 2 * HashDigits
-            || !uint.TryParse(id.AsSpan(HashDigits), NumberStyles.AllowHexSpecifier, null, out var seconds)
-        )
+        if (ParseTime(id) is not { } begin)
         {
             return [.. records.Where(record => id.Length > 0 && record.Id.StartsWith(id, StringComparison.Ordinal))];
         }
 
-        var begin = DateTimeOffset.FromUnixTimeSeconds(seconds);
         return
         [
             .. records
@@ -33,12 +29,24 @@ internal static class IncidentId
                     record.Id == id
                     || (Shares(record, ClusterDigits) && begin >= record.Begin - Tolerance && begin <= record.End)
                 )
-                .OrderBy(record => (record.Id != id, !Shares(record, HashDigits), (record.Begin - begin).Duration()))
+                .OrderBy(record =>
+                    (
+                        record.Id != id,
+                        !Shares(record, HashDigits),
+                        ((ParseTime(record.Id) ?? record.Begin) - begin).Duration()
+                    )
+                )
                 .Take(1),
         ];
 
         bool Shares(IncidentRecord record, int digits) => record.Id.StartsWith(id[..digits], StringComparison.Ordinal);
     }
+
+    private static DateTimeOffset? ParseTime(string id) =>
+        id.Length == 2 * HashDigits
+        && uint.TryParse(id.AsSpan(HashDigits), NumberStyles.AllowHexSpecifier, null, out var seconds)
+            ? DateTimeOffset.FromUnixTimeSeconds(seconds)
+            : null;
 
     private static string Hash(string text) =>
         $"{Encoding.UTF8.GetBytes(text).Aggregate(uint.MaxValue, BitOperations.Crc32C):x8}";

@@ -43,6 +43,9 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     /// <summary>The longest expected time between polls. A longer pause is recorded as a gap in observation.</summary>
     public TimeSpan MaxInterval { get; set; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>Whether a finished incident has this id.</summary>
+    public Predicate<string> IsFinished { private get; init; } = _ => false;
+
     public DateTimeOffset ChangedAt { get; private set; }
 
     /// <summary>Returns the state to save across restarts; null before the first poll.</summary>
@@ -287,7 +290,15 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
 
     private OpenIncident Open(Incident first, ClusterSnapshot snapshot, DateTimeOffset now)
     {
-        var open = OpenIncident.Create(cluster, first, snapshot.ToWallClock(first.Since));
+        var begin = snapshot.ToWallClock(first.Since);
+        // A fault that outlasts an outage is recorded again with its old beginning, which the outage's id may hold.
+        var id = Enumerable
+            .InfiniteSequence(0, 1)
+            .Select(seconds => now.AddSeconds(seconds))
+            .Prepend(begin)
+            .Select(time => IncidentId.Create(cluster, first.Cause, time))
+            .First(candidate => !IsFinished(candidate) && !_open.Exists(other => other.Record.Id == candidate));
+        var open = OpenIncident.Create(id, cluster, first, begin);
         open.ChangedAt = now;
         open.CouldFailClientsAt = FaultAreas.CanFailClients(first.Cause) ? now : null;
         if (_gap is { } gap && now - gap.To < SettleTime)

@@ -41,11 +41,11 @@ internal sealed class OpenIncident(IncidentRecord record)
 
     public bool IsUrgent => _present.Any(incident => incident.IsUrgent);
 
-    public static OpenIncident Create(string cluster, Incident first, DateTimeOffset begin)
+    public static OpenIncident Create(string id, string cluster, Incident first, DateTimeOffset begin)
     {
         return new(
             new(
-                IncidentId.Create(cluster, first.Cause, begin),
+                id,
                 cluster,
                 first.Cause,
                 first.Title,

@@ -212,6 +212,36 @@ public sealed class IncidentRecorderTests : IDisposable
     }
 
     [Fact]
+    public async Task AMemberThatStaysDownAfterAnOutageHasAnIdOfItsOwn()
+    {
+        _recorded.Run(60, "kill 3");
+        var linked = Assert.Single(_recorded.Incidents).Id;
+        _recorded.Run(60, "kill 2");
+        _recorded.Run(240, "start 2");
+        var ids = _recorded.Incidents.ConvertAll(incident => incident.Id);
+
+        Assert.Equal(2, ids.Distinct().Count());
+
+        await _recorded.RestartAsync(10);
+        _recorded.Run(20);
+        _recorded.Run(120, "start 3");
+
+        var (outage, rest) = (Find(linked), Find(ids.Single(id => id != linked)));
+        Assert.Equal((linked, "quorum_lost", "member_down"), (outage.Id, outage.Cause, rest.Cause));
+        Assert.Equal(ids.Order(), _recorded.Incidents.Select(incident => incident.Id).Order());
+        Assert.All(
+            from incident in _recorded.Incidents
+            from seconds in (int[])[-7, 7]
+            select (Own: incident, OfReplica: Shift(incident.Id, seconds)),
+            pair => Assert.Equal(pair.Own.Id, Find(pair.OfReplica).Id)
+        );
+
+        IncidentRecord Find(string id) => Assert.Single(IncidentId.Find(_recorded.Incidents, id));
+
+        static string Shift(string id, int seconds) => $"{id[..8]}{Convert.ToUInt32(id[8..], 16) + seconds:x8}";
+    }
+
+    [Fact]
     public void SecondHostFailureIsAddedToTheOpenIncidentAsAnEvent()
     {
         _recorded.Run(120, "host 1 off");
