@@ -112,6 +112,8 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
 
     /// <summary>Matches the placeholders to fill in. DISK and KEY stay in commands that modify the cluster, so that the
     /// operator chooses them deliberately.</summary>
-    [GeneratedRegex("""\b(?:NAME|(?<=--host=)BLOBNODE""" + """|(?<!":"?|broken |drop |on |off )(?:DISK|KEY))\b""")]
+    [GeneratedRegex(
+        """\b(?:NAME|(?<=--host=)BLOBNODE""" + """|(?<!":"?|broken |drop |on |off | disk_id=)(?:DISK|KEY))\b"""
+    )]
     private static partial Regex Placeholder();
 }

@@ -42,6 +42,52 @@ public sealed class ProcedureTests
         Assert.All(firings, firing => Assert.True(firing.To < TimeSpan.FromMinutes(100), $"{firing}"));
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public void TheSilenceForReplacingADiskHidesThePageOfOnlyThatDisk(bool isCompact)
+    {
+        const string Steps = "1:00 disk 1 broken; 1:00 disk 2 broken; 1:00 disk 11 broken";
+        var incident = IncidentTable.Create(["three-disks-are-marked-broken", "3:00", "", Steps, "hosts=7 disks=3"]);
+        var manual = AlertFiles.Text("docs/operations.md").Split("## Replacing a disk")[1].Split("\n## ")[0];
+        var silence = Assert
+            .Single(manual.Split('\n'), line => line.Contains("amtool silence add", StringComparison.Ordinal))
+            .Split("cluster=NAME ")[1]
+            .Replace("=DISK", "=1", StringComparison.Ordinal);
+
+        var input = IncidentRun.Play(incident);
+        var firings = input.Evaluate(isCompact ? Matrix.Compact : Matrix.Rules).Firings;
+
+        var hidden = firings.ToLookup(firing => Matches(silence, firing), firing => firing.GetLabel("subject"));
+        Assert.Equal(["disk 1"], hidden[true]);
+        Assert.Equal(["disk 11", "disk 2"], hidden[false].Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void ReplacingAMemberEndsWithTheReloadThatTheExporterNeeds()
+    {
+        const string Steps = "0:30 remove 3; 0:35 kill 3; 1:00 voter 4; 1:00 start 4; 2:00 exporters watch 1 2 4";
+        List<bool> mismatches = [];
+
+        IncidentRun.Play(
+            IncidentTable.Create(["procedure", "2:30", "", Steps]),
+            watch: (_, analysis) => mismatches.Add(analysis.Diagnosis.Holds(ConditionKind.VoterMismatch))
+        );
+
+        Assert.Equal((true, false), (mismatches[^4], mismatches[^1]));
+        Assert.Matches(@"(?m)^6\. Update the member's address.*\[reload\]", AlertFiles.Text("docs/operations.md"));
+    }
+
+    [Fact]
+    public void TheManualQuotesTheAdviceWhileAReplacementCatchesUpOnAnotherPort()
+    {
+        PeerReading[] peers = [Cluster.Peer(1), Cluster.Peer(2), Cluster.Peer(4) with { Host = "c:10110" }];
+        var snapshot = Cluster.Healthy().Says(0, Cluster.Leader(1, 5, peers)).Fails(2, Outcome.Refused, times: 3);
+
+        var advice = ClusterAnalysis.FromSnapshot(snapshot).Incidents[0].Instructions.First();
+
+        var quoted = Regex.Match(AlertFiles.Text("docs/operations.md"), "`status` says \"(.+?)\" meanwhile");
+        Assert.StartsWith($"{quoted.Groups[1]} on c", $"{advice}", StringComparison.Ordinal);
+    }
+
     private static bool Matches(string silence, Firing firing) =>
         Regex
             .Matches(

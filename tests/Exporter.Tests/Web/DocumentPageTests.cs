@@ -89,6 +89,21 @@ public sealed class DocumentPageTests
         Assert.Matches(@"<pre[^>]*><code[^>]*>[^<]*\bPEER\b", page); // a placeholder that cannot be known stays
     }
 
+    [Fact]
+    public void TheSilenceForADiskIsNotFilledInWithAnotherDiskThatIsBroken()
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(60, "disk 5 broken");
+        var filler = new ClustermgrExporter.Web.RunbookFiller(
+            recorded.Polled.Analysis,
+            recorded.Polled.Config.Clusters[0],
+            ""
+        );
+
+        Assert.Equal("cluster=prod-z0 disk_id=DISK", filler.Fill("cluster=NAME disk_id=DISK"));
+        Assert.Equal("/disk/info?disk_id=5", filler.Fill("/disk/info?disk_id=DISK"));
+    }
+
     /// <summary>Commands need the leader's address, not its configured name.</summary>
     [Theory]
     [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader was a:7777")]
