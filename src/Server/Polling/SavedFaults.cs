@@ -17,6 +17,7 @@ namespace ClustermgrExporter.Polling;
 /// <param name="Hangs">How long each disk was hung before it was marked broken.</param>
 /// <param name="Requests">The window of requests; null unless many of them have failed.</param>
 /// <param name="SavedAt">Rounded down to <see cref="SavedAtStep"/>; null in a file of version 1.5.0.</param>
+/// <param name="Retired">The addresses of the polled members that were removed and stopped.</param>
 internal sealed record SavedFaults(
     string Cluster,
     ImmutableArray<SavedDisk> Disks,
@@ -29,7 +30,8 @@ internal sealed record SavedFaults(
     SavedRequests[]? Requests = null,
     DateTimeOffset? SavedAt = null,
     OutageSeries[]? Outages = null,
-    DateTimeOffset? BlobLostAt = null
+    DateTimeOffset? BlobLostAt = null,
+    string[]? Retired = null
 )
 {
     /// <summary>Older faults may have paged and ended under another version, as after a rollback.</summary>
@@ -114,7 +116,8 @@ internal sealed record SavedFaults(
                     }
                 ),
             ],
-            snapshot.ToWallClock(snapshot.Scheduler.BlobLostAt)
+            snapshot.ToWallClock(snapshot.Scheduler.BlobLostAt),
+            [.. from member in analysis.Raft.Members where member.IsRetired select member.Record.Address]
         );
     }
 
@@ -126,6 +129,14 @@ internal sealed record SavedFaults(
         return new(
             start.Snapshot with
             {
+                Members =
+                [
+                    .. from member in start.Snapshot.Members
+                    select member with
+                    {
+                        WasRetired = Retired?.Contains(member.Address) is true,
+                    },
+                ],
                 ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],
                 Scheduler = start.Snapshot.Scheduler with
                 {

@@ -265,6 +265,7 @@ internal static class QuorumConditions
     {
         var down = analysis.Members.RemoveAll(member =>
             member.Record.Up
+            || member.IsRetired
             || (member.Record.NodeId is { } node && analysis.Snapshot.LastVoters?.Voters.Contains(node) is false)
         );
         return

@@ -194,9 +194,14 @@ public sealed record MemberHealth(MemberRecord Record, HttpState Http, RaftStand
     /// it.</summary>
     private static bool IsUnlistedAndStopped(ClusterSnapshot snapshot, MemberRecord member)
     {
+        if (snapshot.LastStatistics?.Raft.Peers is not { IsEmpty: false } listed)
+        {
+            // Only a leader can add a member again, so the verdict from before a restart holds until one answers.
+            return member is { WasRetired: true, LastRespondedAt: null };
+        }
+
         return member.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
-            && snapshot.LastStatistics?.Raft.Peers is { IsEmpty: false } peers
-            && !peers.Any(peer => peer.Id == member.NodeId || MayBe(peer, peers));
+            && !listed.Any(peer => peer.Id == member.NodeId || MayBe(peer, listed));
 
         bool MayBe(PeerReading peer, ImmutableArray<PeerReading> peers) =>
             Leadership.FindMember(snapshot, peer.Id) is null

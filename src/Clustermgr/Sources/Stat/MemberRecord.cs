@@ -34,6 +34,9 @@ public sealed record MemberRecord
     /// <summary>When the member's process last responded, even with an error; null if it never did.</summary>
     public DateTimeOffset? LastRespondedAt { get; init; }
 
+    /// <summary>Whether an earlier process of the exporter knew that the member was removed and stopped.</summary>
+    public bool WasRetired { get; init; }
+
     /// <summary>When the member last changed between up and down; null before the first poll.</summary>
     public DateTimeOffset? Since { get; init; }
 
