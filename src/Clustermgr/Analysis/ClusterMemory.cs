@@ -39,6 +39,9 @@ public sealed record ClusterMemory
 
     public ImmutableDictionary<ProcessKey, OutageSeries> Outages { get; init; } = [];
 
+    /// <summary>When each failed blobnode, proxy and scheduler went out of service, by URL.</summary>
+    public ImmutableDictionary<string, DateTimeOffset> HostsDownSince { get; init; } = [];
+
     public PageList Paging { get; init; } = PageList.None;
 
     /// <summary>A one-off check cannot wait, and takes each fault as lasting.</summary>

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Sources;
 
@@ -44,6 +45,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             IsAnyVolumeUnreadable = last.Volumes.Risk.Worst?.Left < 0,
             Paging = last.Paging,
             Outages = last.Diagnosis.Outages,
+            HostsDownSince = HostOutages.Advance(last.Services),
             RejectingSince = last.Clients.RejectingSince,
             Conditions = last.Diagnosis.Conditions.IsEmpty
                 ? last.Memory.Conditions

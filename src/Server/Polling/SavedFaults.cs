@@ -31,6 +31,7 @@ internal sealed record SavedFaults(
     DateTimeOffset? SavedAt = null,
     OutageSeries[]? Outages = null,
     DateTimeOffset? BlobLostAt = null,
+    ImmutableDictionary<string, DateTimeOffset>? HostsDownSince = null,
     string[]? Retired = null
 )
 {
@@ -117,6 +118,7 @@ internal sealed record SavedFaults(
                 ),
             ],
             snapshot.ToWallClock(snapshot.Scheduler.BlobLostAt),
+            memory.HostsDownSince.ToImmutableDictionary(host => host.Key, host => snapshot.ToWallClock(host.Value)),
             [.. from member in analysis.Raft.Members where member.IsRetired select member.Record.Address]
         );
     }
@@ -169,6 +171,9 @@ internal sealed record SavedFaults(
                     .Where(series => series.DownAt <= start.Snapshot.At && !(series.UpAt > start.Snapshot.At))
                     .DistinctBy(series => series.Process)
                     .ToImmutableDictionary(series => series.Process),
+                HostsDownSince = (HostsDownSince ?? [])
+                    .Where(host => isRecent && host.Value <= start.Snapshot.At)
+                    .ToImmutableDictionary(),
                 // A disk that was hung does not page as broken. An old hang must not hide a new failure.
                 HungDisks = Hangs
                     .Where(hang => isRecent || FailedAt?.ContainsKey(hang.Key) is true)

@@ -13,6 +13,10 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
     public static HostAnalysis Analyze(MemberAnalysis raft) =>
         new(raft, new(raft.Snapshot.Hosts, [.. raft.Snapshot.Hosts.Suspects.Select(host => Decide(raft, host))]));
 
+    /// <summary>When a failed host went out of service.</summary>
+    internal DateTimeOffset GetDownSince(HostRecord host) =>
+        Raft.Memory.HostsDownSince.GetValueOrDefault(host.Url, host.ExpiredSince ?? Snapshot.At);
+
     /// <summary>The IDCs whose blobnodes are all out of service, sorted by name. An IDC with a single blobnode does not
     /// count, and no IDC counts if all are down: those cases are reported as failed hosts.</summary>
     public ImmutableArray<string> FindDeadIdcs()

@@ -27,11 +27,13 @@ public static class LivenessRules
                     or Liveness.Unverified;
     }
 
+    internal static TimeSpan GetExpiryDelay(string service) =>
+        service == ServiceRecord.Blobnode ? BlobnodeExpiresWithin : ServiceExpiresWithin;
+
     internal static Liveness Decide(HostEvidence host)
     {
         var isBlobnode = host.Service == ServiceRecord.Blobnode;
-        var staysLive =
-            !host.IsExpired && host.ProbeAgeAtListing >= (isBlobnode ? BlobnodeExpiresWithin : ServiceExpiresWithin);
+        var staysLive = !host.IsExpired && host.ProbeAgeAtListing >= GetExpiryDelay(host.Service);
         var mayHaveReturned = host.IsMemberFaulty || host.ProbeAgeAtListing < MemberAnalysis.HeartbeatsWithin;
         var isUnreachable = host is { Probe: ProbeOutcome.Unreachable, IsVerified: true, ReachesMajority: true };
         return host switch

@@ -15,6 +15,9 @@ internal sealed record Fault(Message What, params ImmutableArray<RemediationStep
 
     public ImmutableArray<HostState> Hosts { get; init; } = [];
 
+    /// <summary>When each process that the fault names went out of service; empty for other faults.</summary>
+    public ImmutableArray<DateTimeOffset> DownSince { get; init; } = [];
+
     /// <summary>A further filter that excludes conditions of unrelated peers, tasks or services.</summary>
     public Func<Condition, bool> CanCause { get; init; } = _ => true;
 

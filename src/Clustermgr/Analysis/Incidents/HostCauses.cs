@@ -47,6 +47,14 @@ internal static class HostCauses
             {
                 Idcs = dead,
                 Hosts = [.. hosts.Where(host => host.IsBlobnode)],
+                // An IDC is down since its last blobnode failed.
+                DownSince =
+                [
+                    .. from host in hosts
+                    where host.IsBlobnode
+                    group host by host.Idc into idc
+                    select idc.Max(analysis.Services.GetDownSince),
+                ],
                 CanCause = condition =>
                     condition.Kind != ConditionKind.SchedulerLeaderDown
                     || analysis.Services.FindLeadingSchedulers().All(scheduler => dead.Contains(scheduler.Idc)),
@@ -79,6 +87,7 @@ internal static class HostCauses
         return new(what, Revive(analysis, proxies))
         {
             Idcs = idcs,
+            DownSince = [.. proxies.Select(analysis.Services.GetDownSince)],
             CanCause = condition =>
                 condition.Subject.Task is "" or ServiceRecord.Proxy
                 && (
@@ -226,6 +235,12 @@ internal static class HostCauses
                 new(Describe(hosts), Revive(analysis, hosts))
                 {
                     Hosts = [.. hosts],
+                    DownSince =
+                    [
+                        .. from host in hosts
+                        where host.Liveness is Liveness.Starting or { IsUnavailable: true }
+                        select analysis.Services.GetDownSince(host),
+                    ],
                     Idcs = [.. hosts.Select(host => host.Idc).Distinct(StringComparer.Ordinal)],
                 },
             ];

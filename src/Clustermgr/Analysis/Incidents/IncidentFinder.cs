@@ -186,9 +186,7 @@ public static class IncidentFinder
                 && cause.Page == PageKind.HostsDown
                     ? Messages.ThenWritesResume(cause.FixedWhen)
                 : cause.FixedWhen,
-            explained.Count == 0 && !fault.Hosts.IsEmpty
-                ? fault.Hosts.Max(host => host.ExpiredSince ?? host.Probes.Since)
-                : GetBegin(analysis, explained)
+            GetBegin(analysis, explained, fault.DownSince)
         )
         {
             Fault = fault.What,
@@ -233,7 +231,7 @@ public static class IncidentFinder
             [],
             null,
             null,
-            GetBegin(analysis, same)
+            GetBegin(analysis, same, [])
         )
         {
             Explains = condition => same.Exists(condition.IsSameAs),
@@ -301,7 +299,11 @@ public static class IncidentFinder
 
     /// <summary>When the outage began, or else when the earliest of the conditions did. The time must not move forward
     /// when clients begin to fail, minutes after the quorum was lost.</summary>
-    private static DateTimeOffset GetBegin(ConditionAnalysis analysis, List<Condition> explained)
+    private static DateTimeOffset GetBegin(
+        ConditionAnalysis analysis,
+        List<Condition> explained,
+        ImmutableArray<DateTimeOffset> downSince
+    )
     {
         var felt = explained.FindAll(condition =>
             condition.Kind.Role == ConditionRole.ClientImpact || OfOutages.Contains(condition.Kind)
@@ -310,6 +312,10 @@ public static class IncidentFinder
             condition.Kind.Role != ConditionRole.Informational && !Shortages.Contains(condition.Kind)
         );
         var telling = new[] { felt, acute }.FirstOrDefault(conditions => conditions.Count > 0) ?? explained;
-        return telling.Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
+        var begin = telling.Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
+        // An outage dates from the last host that failed before it, and not from one that has been down for days.
+        return felt.Count > 0
+            ? downSince.Where(since => since <= begin).DefaultIfEmpty(begin).Max()
+            : downSince.DefaultIfEmpty(begin).Min();
     }
 }
