@@ -282,7 +282,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         return snapshot.VolumeStock is not { } stock
             || stock.IsOutdated(statistics)
             || (
-                (VolumeStock.IsNoneLeft(statistics) || stock.Allocatable.IsEmpty)
+                (VolumeStock.IsNoneLeft(statistics) || !stock.HasAllocatable(snapshot.CodeModes))
                 && snapshot.At - stock.At >= EmptyStockInterval
             );
     }

@@ -62,6 +62,10 @@ public sealed record VolumeStock(
             batch.Volumes.Where(holds).Select(volume => volume.CodeMode);
     }
 
+    /// <summary>Whether a volume of an enabled code mode can be allocated.</summary>
+    public bool HasAllocatable(CodeModePolicies policies) =>
+        policies.Known.Any(mode => Allocatable.Contains(mode.Number));
+
     /// <summary>Whether more volumes must be read: no allocatable volume was found yet for a code mode in use, or for
     /// any code mode.</summary>
     public bool IsUndecided(CodeModePolicies policies) =>
