@@ -223,6 +223,12 @@
       <<: *condition
       command: *volumes
 
+  - alert: ClustermgrNoIdleVolumes
+    expr: cluster:clustermgr_condition:best{condition="no_idle_volumes"} == 1
+    for: 5m
+    labels: { severity: ticket }
+    annotations: *condition
+
   - alert: ClustermgrNoVolumes
     expr: cluster:clustermgr_condition:best{condition="no_volumes"} == 1
     for: 30m

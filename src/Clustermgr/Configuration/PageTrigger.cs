@@ -89,7 +89,7 @@ public sealed class PageTrigger
     );
     public static readonly PageTrigger NoAllocatableVolumes = new(
         300,
-        "the proxies keep writing to the volumes that they already have"
+        "the proxies still have volumes. While measured writes succeed, only the ticket NoIdleVolumes fires"
     )
     {
         Page = PageKind.OutOfSpace,

@@ -78,6 +78,8 @@ public static class Messages
 
     public static Message TooFewFreeHosts => Of($"too few hosts have free chunks");
 
+    public static Message TooFewFreeHostsIn(string idcs) => Of($"too few hosts in {idcs} have free chunks");
+
     public static Message TooFewLiveHosts(string idcs) => Of($"too few live hosts in {idcs}");
 
     public static Message HostsCountedSoon => Of($"recovering: clustermgr refreshes disk status within 5 minutes");
@@ -347,6 +349,15 @@ public static class Messages
 
     public static Message AddDisksOrDelete => Of($"Add disks, or delete data.");
 
+    public static Message AddDisksOrHost(Message idcs) =>
+        Of($"In {idcs}, add disks to the full hosts, or add a blobnode.");
+
+    public static Message CheckVolumes =>
+        Of($"Check that each IDC has hosts with free chunks, and that volumes are not locked.");
+
+    public static Message ChangeCodeMode(Message idcs) =>
+        Of($"If {idcs} cannot return soon, see operations.md#changing-the-code-mode.");
+
     public static Message RestartAccess(Message names) => Of($"Restart the access service {names}.");
 
     public static Message OpenDisks(Message disks) =>
@@ -457,6 +468,7 @@ public static class Messages
     public static Message FixedMemberStopped =>
         Of($"it does not answer any more; then take it out of all configurations");
     public static Message FixedNoneReadOnly => Of($"no member is read-only");
+    public static Message FixedVolumes => Of($"volumes can be allocated");
     public static Message FixedWrites => Of($"clients write again");
     public static Message FixedWritesAndReads => Of($"clients write and read again");
     public static Message FixedIdcHeartbeats => Of($"its hosts send heartbeats");

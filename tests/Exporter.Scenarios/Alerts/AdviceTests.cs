@@ -75,6 +75,18 @@ public sealed class AdviceTests
         Assert.DoesNotContain("blobnode", $"{Find(analysis, "member_vanished").Never}", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("0:10 host z1 off", true)]
+    [InlineData("0:10 idc z1 off", true)]
+    [InlineData("0:10 host z0 off; 0:10 host z1 off; 0:10 host z2 off", false)]
+    public void ThePageOfADeadIdcLinksTheChangeOfTheCodeModeIfAnIdcIsLeft(string steps, bool isLinked) =>
+        Assert.Equal(
+            isLinked,
+            Play("5:00", steps)
+                .Paging.Open.First(page => page.Key.Kind == PageKind.HostsDown)
+                .Advice.Contains("operations.md#changing-the-code-mode", StringComparison.Ordinal)
+        );
+
     [Fact]
     public void RemovedMemberIsNotBlamedForAnExpiredHost() =>
         Assert.Equal(

@@ -206,6 +206,9 @@ internal static class IncidentSteps
             case ["use", "host", var share]:
                 Use(cluster, new SimulatorOptions().DisksPerBlobnode, share);
                 break;
+            case ["use", "hosts", var hosts, var share]:
+                Use(cluster, (int)Integer(hosts) * new SimulatorOptions().DisksPerBlobnode, share);
+                break;
             case ["use", var idc, var share]:
                 Use(
                     cluster,

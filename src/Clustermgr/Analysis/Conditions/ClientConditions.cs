@@ -10,12 +10,17 @@ internal static class ClientConditions
 {
     /// <summary>Decides whether writes are rejected: for the cluster, or in a sidecar only for its own
     /// member.</summary>
-    public static IEnumerable<Condition> FindRejections(ClientAnalysis analysis) =>
+    /// <param name="lacksOnlyIdle"><see cref="ConditionAnalysis.LacksOnlyIdleVolumes"/></param>
+    public static IEnumerable<Condition> FindRejections(ClientAnalysis analysis, bool lacksOnlyIdle) =>
         analysis.Snapshot.Settings.Sidecar
             ? analysis
                 .Snapshot.Members.Zip(analysis.WritesByMember)
-                .SelectMany(pair => FindRejectionsBy(analysis, pair.First, pair.Second))
-            : [FindCannotWrite(analysis)];
+                .SelectMany(pair =>
+                    lacksOnlyIdle
+                        ? [ConditionKind.ClientTurnedAway.No.ForMember(pair.First.Name)]
+                        : FindRejectionsBy(analysis, pair.First, pair.Second)
+                )
+            : [lacksOnlyIdle ? ConditionKind.ClientsCannotWrite.No : FindCannotWrite(analysis)];
 
     /// <summary>While all measured writes succeed, no client asks such a member.</summary>
     public static IEnumerable<Condition> FindUncounted(ClientAnalysis analysis) =>

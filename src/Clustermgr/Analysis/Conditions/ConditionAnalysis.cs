@@ -17,16 +17,17 @@ public sealed class ConditionAnalysis
         (Volumes, Clients) = (volumes, clients);
         var all = whole ?? this;
         Outages = whole?.Outages ?? CrashLoops.Advance(clients);
+        LacksOnlyIdleVolumes = whole?.LacksOnlyIdleVolumes ?? VolumeConditions.LacksOnlyIdleVolumes(clients, volumes);
         Conditions = !CanDecide
             ? []
             :
             [
                 .. QuorumConditions.Find(clients),
                 .. MemberConditions.Find(Raft, all.Raft),
-                .. ClientConditions.FindRejections(clients),
+                .. ClientConditions.FindRejections(clients, LacksOnlyIdleVolumes),
                 .. ClientConditions.FindUncounted(all.Clients),
                 .. ClientConditions.FindCanaries(all.Clients),
-                .. VolumeConditions.Find(all.Clients, all.Volumes),
+                .. VolumeConditions.Find(all.Clients, all.Volumes, LacksOnlyIdleVolumes),
                 .. HostConditions.Find(all.Services),
                 .. CrashLoops.Find(Outages.Values),
                 .. DiskHealthConditions.Find(all.Storage),
@@ -52,6 +53,10 @@ public sealed class ConditionAnalysis
 
     /// <summary>The processes that are down, or were within the last minutes.</summary>
     public ImmutableDictionary<ProcessKey, OutageSeries> Outages { get; }
+
+    /// <summary>Whether no volume can be allocated, while clients are seen to write and the risk to data is not high.
+    /// This opens no page. The delays of the pages still run, so that they open as soon as the evidence ends.</summary>
+    public bool LacksOnlyIdleVolumes { get; }
 
     /// <summary>Empty until <see cref="CanDecide"/> is true; the rules keep the last values for a minute.</summary>
     public ImmutableArray<Condition> Conditions { get; }

@@ -93,6 +93,7 @@ public sealed class ConditionKind
 
     // Volumes and space
     public static readonly ConditionKind NoAllocatableVolumes = new(Scope.Cluster);
+    public static readonly ConditionKind NoIdleVolumes = new(Scope.Cluster, Role.Informational);
     public static readonly ConditionKind NoVolumes = new(Scope.Cluster);
     public static readonly ConditionKind VolumesStuckUnlocking = new(Scope.Cluster);
     public static readonly ConditionKind VolumeAtRisk = new(Scope.Cluster);

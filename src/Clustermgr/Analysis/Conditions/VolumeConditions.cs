@@ -10,26 +10,41 @@ namespace Clustermgr.Analysis.Conditions;
 
 internal static class VolumeConditions
 {
-    public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes) =>
+    /// <param name="lacksOnlyIdle"><see cref="ConditionAnalysis.LacksOnlyIdleVolumes"/></param>
+    public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes, bool lacksOnlyIdle) =>
         [
             FindNoAllocatableVolumes(analysis.Raft),
+            ConditionKind.NoIdleVolumes.Decide(
+                lacksOnlyIdle,
+                () =>
+                    [
+                        "Writes are at risk: no volume can be allocated.",
+                        "Clients still write to the volumes that the proxies hold, until those are full.",
+                    ]
+            ),
             FindNoVolumes(analysis.Storage.Statistics),
             FindVolumesUnlocking(analysis.Storage),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
             .. FindStaleData(analysis.Raft),
             FindVolumesNearLoss(volumes, ConditionKind.VolumeAtRisk, left => left <= 0),
             FindVolumesNearLoss(volumes, ConditionKind.VolumeOneLossLeft, left => left == 1),
-            FindHighRisk(analysis, volumes),
+            FindHighRisk(analysis, volumes, lacksOnlyIdle),
         ];
+
+    /// <inheritdoc cref="ConditionAnalysis.LacksOnlyIdleVolumes"/>
+    public static bool LacksOnlyIdleVolumes(ClientAnalysis analysis, VolumeAnalysis volumes) =>
+        FindNoAllocatableVolumes(analysis.Raft).Holds && analysis.WriteToHeldVolumes && !volumes.Risk.IsHigh;
 
     /// <summary>Whether the unavailable disks justify a page. An unknown risk does too, unless a faulty member is the
     /// reason why it is unknown.</summary>
-    private static Condition FindHighRisk(ClientAnalysis analysis, VolumeAnalysis volumes)
+    private static Condition FindHighRisk(ClientAnalysis analysis, VolumeAnalysis volumes, bool lacksOnlyIdle)
     {
         var (snapshot, risk) = (analysis.Snapshot, volumes.Risk);
         var areWritesThreatened =
-            analysis.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes
-            || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0));
+            (
+                !lacksOnlyIdle
+                && analysis.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes
+            ) || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0));
         var isHidden = snapshot.LinearizableReadUp is not true || analysis.Raft.AreHeartbeatsUnreliable(snapshot.At);
         return ConditionKind.RiskHigh.Decide(
             risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),
@@ -92,7 +107,7 @@ internal static class VolumeConditions
             { Allocatable: > 0 }
                 when modes.HasDisabled
                     && stock is { IsWhole: true, WasNoneLeft: false }
-                    && !modes.Known.Any(mode => stock.Allocatable.Contains(mode.Number)) => kind.Yes(
+                    && !stock.HasAllocatable(modes) => kind.Yes(
                 $"No volume of {string.Join(", ", modes.Known.Select(mode => mode.Name))} can be allocated, "
                     + "although clustermgr reports allocatable volumes.",
                 Consequence

@@ -60,6 +60,24 @@ public static class DiskFacts
         return spare.Count == mode.Azs && isHostAware ? spare : [];
     }
 
+    /// <summary>The IDCs in which fewer hosts have a free chunk than a new volume needs. Dead hosts count too: they
+    /// must be started, not replaced.</summary>
+    internal static IEnumerable<string> FindFullIdcs(DiskAnalysis analysis)
+    {
+        if (analysis.Snapshot is not { HostChunks: { } chunks, WidestCodeMode: { } mode })
+        {
+            return [];
+        }
+
+        // With fewer hosts than that in total, host_aware is off, and only a lack of all space shows a full IDC.
+        var hasSpace = analysis.LeaderStat?.Blobnodes?.Writable != 0;
+        return from idc in chunks.GetReserves([])
+            where idc.Hosts < mode.HostsPerIdc && analysis.Reserves.Any(live => live.Idc == idc.Idc)
+            let all = chunks.Hosts.Values.Count(host => host.Idc == idc.Idc)
+            where all >= mode.HostsPerIdc || (!hasSpace && idc.Hosts < all)
+            select idc.Idc;
+    }
+
     /// <summary>For each disk in repair or drop, counts the hosts that can take any of its units: live hosts in its IDC
     /// with a free chunk, minus the hosts that each volume already uses. Empty if unknown.</summary>
     public static IEnumerable<(DiskReading Disk, int Hosts)> GetRepairTargets(

@@ -363,6 +363,12 @@ internal static class Causes
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedWrites,
         },
+        new(NoAllocatableVolumes.Name, StorageCauses.FindVolumesRunningOut, [NoAllocatableVolumes, .. OfClients])
+        {
+            Impact = Impact.ClientsSoon,
+            Obstacles = [WriteObstacle.NoVolume, WriteObstacle.CodeModes],
+            FixedWhen = Messages.FixedVolumes,
+        },
         new("cause_unknown", StorageCauses.FindUnexplained, OfClients)
         {
             Impact = Impact.SomeClients,

@@ -32,6 +32,11 @@ internal static class HostCauses
             [Liveness.Disconnected] => Messages.IdcDisconnected,
             _ => Messages.IdcExpired,
         };
+        var left = analysis.Services.Hosts.Get(ServiceRecord.Blobnode).Select(host => host.Idc).Except(dead).Count();
+        RemediationStep[] changeMode =
+            left > 0 && left < analysis.Snapshot.WidestCodeMode?.Azs
+                ? [new(RemediationAction.ChangeCodeMode, dead)]
+                : [];
         return
         [
             new(
@@ -40,9 +45,10 @@ internal static class HostCauses
                     ?
                     [
                         new(RemediationAction.RestoreIdc, dead),
+                        .. changeMode,
                         .. Revive(analysis, hosts.Select(host => host with { Liveness = Liveness.Down })),
                     ]
-                    : Revive(analysis, hosts)
+                    : [.. Revive(analysis, hosts), .. changeMode]
             )
             {
                 Idcs = dead,

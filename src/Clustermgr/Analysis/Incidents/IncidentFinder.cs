@@ -171,6 +171,14 @@ public static class IncidentFinder
                     ? (Impact.AllClients, Messages.NoClientCanWriteOrRead)
                 : (cause.Impact, cause.ImpactText);
         }
+        if (
+            impact > Impact.ClientsSoon
+            && analysis.LacksOnlyIdleVolumes
+            && explained.Exists(condition => condition.Kind == ConditionKind.NoAllocatableVolumes)
+        )
+        {
+            (impact, impactText) = (Impact.ClientsSoon, Messages.WritesAtRisk);
+        }
         return new(
             cause.Name,
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,

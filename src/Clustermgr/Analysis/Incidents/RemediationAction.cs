@@ -88,4 +88,10 @@ public enum RemediationAction
 
     /// <summary>Correct or complete the members in the exporter's configuration.</summary>
     ListMembers,
+
+    /// <summary>Find out why no volume can be allocated.</summary>
+    CheckVolumes,
+
+    /// <summary>Change to a code mode that needs only the IDCs that are left.</summary>
+    ChangeCodeMode,
 }

@@ -135,12 +135,33 @@ internal static class RepairCauses
     /// failed blobnode to bring back.</summary>
     private static Fault Of(ConditionAnalysis analysis, string idc, Message what, RemediationAction action)
     {
-        var snapshot = analysis.Snapshot;
         var revive = HostCauses.Revive(
             analysis,
             analysis.Services.FindFailedBlobnodes().Where(host => host.Idc == idc)
         );
-        // Read-only disks with free chunks, except those being dropped, which clustermgr also lists as read-only.
+        return new(
+            what,
+            [
+                .. OpenDisks(analysis, idc),
+                .. revive.IsEmpty ? [new(action, idc)] : revive,
+                .. analysis
+                    .Snapshot.Disks.Disks.Where(disk =>
+                        disk.State is DiskState.Broken or DiskState.Repairing && disk.Disk.Idc == idc
+                    )
+                    .Take(1)
+                    .Select(disk => new RemediationStep(RemediationAction.FollowRepair, $"{disk.Disk.Id}")),
+            ]
+        )
+        {
+            Idcs = [idc],
+        };
+    }
+
+    /// <summary>The step that makes an IDC's read-only disks with free chunks writable; empty if it has none.</summary>
+    public static IEnumerable<RemediationStep> OpenDisks(ConditionAnalysis analysis, string idc)
+    {
+        var snapshot = analysis.Snapshot;
+        // clustermgr also lists a disk that is being dropped as read-only.
         ImmutableArray<string> closed =
         [
             .. (snapshot.HostChunks?.Hosts.Values ?? [])
@@ -153,21 +174,6 @@ internal static class RepairCauses
                 .OrderBy(disk => disk.Id)
                 .Select(disk => $"{disk.Id}"),
         ];
-        return new(
-            what,
-            [
-                .. closed.IsEmpty ? [] : (RemediationStep[])[new(RemediationAction.OpenDisks, closed)],
-                .. revive.IsEmpty ? [new(action, idc)] : revive,
-                .. snapshot
-                    .Disks.Disks.Where(disk =>
-                        disk.State is DiskState.Broken or DiskState.Repairing && disk.Disk.Idc == idc
-                    )
-                    .Take(1)
-                    .Select(disk => new RemediationStep(RemediationAction.FollowRepair, $"{disk.Disk.Id}")),
-            ]
-        )
-        {
-            Idcs = [idc],
-        };
+        return closed.IsEmpty ? [] : [new(RemediationAction.OpenDisks, closed)];
     }
 }

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Hosts;
 
@@ -10,17 +11,34 @@ internal static class StorageCauses
     /// <summary>Clients take up to this long to resume using a process that has recovered.</summary>
     public static readonly TimeSpan ClientsRecoverWithin = TimeSpan.FromMinutes(1);
 
+    /// <summary>A volume cannot be allocated while its units are compacted, even on a healthy cluster.</summary>
+    private static readonly TimeSpan CompactionEndsWithin = TimeSpan.FromMinutes(2);
+
     public static IEnumerable<Fault> FindKafkaAway(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.DeletionsFail)
             ? [new(Messages.KafkaUnreachable, new RemediationStep(RemediationAction.StartKafka))]
             : [];
 
     public static IEnumerable<Fault> FindFullDisks(ConditionAnalysis analysis) =>
-        analysis.Clients.Writes
-            is { Obstacle: WriteObstacle.Space }
-                or { Obstacle: WriteObstacle.Hosts, Where.IsEmpty: true }
-            ? [new(analysis.Clients.Writes.Reason, new RemediationStep(RemediationAction.FreeSpace))]
-            : [];
+        analysis.Clients.Writes switch
+        {
+            { Obstacle: WriteObstacle.Space } =>
+            [
+                OfFullIdcs(analysis) is { } full
+                    ? full with
+                    {
+                        What = Messages.DisksFull,
+                    }
+                    : Unlocated(Messages.DisksFull),
+            ],
+            { Obstacle: WriteObstacle.Hosts, Where.IsEmpty: true } =>
+            [
+                OfFullIdcs(analysis) ?? Unlocated(Messages.TooFewFreeHosts),
+            ],
+            _ => [],
+        };
+
+    private static Fault Unlocated(Message what) => new(what, new RemediationStep(RemediationAction.FreeSpace));
 
     public static IEnumerable<Fault> FindUnresponsiveAccess(ConditionAnalysis analysis)
     {
@@ -87,8 +105,61 @@ internal static class StorageCauses
     /// fail.</summary>
     public static IEnumerable<Fault> FindNoVolumes(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.NoAllocatableVolumes) && analysis.Clients.Writes is { IsUnexplained: true }
-            ? FindUnexplained(analysis).Select(fault => fault with { What = Messages.NoVolumeAllocatable })
+            ? FindUnexplained(analysis)
+                .Select(fault =>
+                    OfFullIdcs(analysis)
+                    ?? new(
+                        Messages.NoVolumeAllocatable,
+                        [
+                            new(RemediationAction.CheckVolumes),
+                            .. fault.Remediation.Select(step => step with { IsFallback = true }),
+                        ]
+                    )
+                )
             : [];
+
+    /// <summary>Explains a lack of volumes before requests are seen to fail.</summary>
+    public static IEnumerable<Fault> FindVolumesRunningOut(ConditionAnalysis analysis)
+    {
+        if (!analysis.Holds(ConditionKind.NoAllocatableVolumes))
+        {
+            return [];
+        }
+        var fault = OfFullIdcs(analysis);
+        if (
+            analysis.LacksOnlyIdleVolumes
+            && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoAllocatableVolumes) >= CompactionEndsWithin
+        )
+        {
+            fault ??= new(Messages.NoVolumeAllocatable, new RemediationStep(RemediationAction.CheckVolumes));
+        }
+        var haveRunOut = analysis.Clients.Writes?.Obstacle is WriteObstacle.NoVolume or WriteObstacle.CodeModes;
+        return fault is null
+            ? []
+            :
+            [
+                fault with
+                {
+                    CanCause = condition => haveRunOut || condition.Kind == ConditionKind.NoAllocatableVolumes,
+                },
+            ];
+    }
+
+    /// <summary>Returns null unless an IDC is too full for a new volume. The fault has no subject, because its page is
+    /// about the whole cluster.</summary>
+    private static Fault? OfFullIdcs(ConditionAnalysis analysis)
+    {
+        ImmutableArray<string> idcs = [.. DiskFacts.FindFullIdcs(analysis.Storage)];
+        return idcs.IsEmpty
+            ? null
+            : new(
+                Messages.TooFewFreeHostsIn(string.Join(", ", idcs)),
+                [
+                    .. idcs.SelectMany(idc => RepairCauses.OpenDisks(analysis, idc)),
+                    new(RemediationAction.FreeSpace, idcs),
+                ]
+            );
+    }
 
     /// <summary>The access services whose canaries fail. Omits canaries whose last attempt succeeded, although they
     /// still count as failing until they have succeeded several times.</summary>

@@ -137,12 +137,18 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         var fails =
             (analysis.Holds(ConditionKind.ClientsCannotWrite) && Clients.Assumed.Writes?.IsLasting is true)
             || analysis.Holds(ConditionKind.ClientTurnedAway)
+            || (analysis.LacksOnlyIdleVolumes && Clients.Assumed.Writes?.IsLasting is true)
             || (
                 isPartitioned
                 && analysis.NoLongerKnown.Any(past => past.Condition.Kind == ConditionKind.ClientsCannotWrite)
             );
         var trigger = isPartitioned ? PageTrigger.MemberIsolated : PageTrigger.ClientsCannotWrite;
-        return fails ? Create(trigger, PageKey.Inferred, ConditionKind.ClientsCannotWrite) : null;
+        return fails
+            ? Create(trigger, PageKey.Inferred, ConditionKind.ClientsCannotWrite) with
+            {
+                MayOpen = !analysis.LacksOnlyIdleVolumes,
+            }
+            : null;
     }
 
     private PageCandidate Create(PageTrigger trigger, string subject, params ImmutableArray<ConditionKind> needs)

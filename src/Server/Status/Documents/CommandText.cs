@@ -58,6 +58,7 @@ internal static partial class CommandText
             RemediationAction.CloseDisk => $"disk readonly on {remedy.Targets[0]}",
             RemediationAction.DropDisk => $"disk drop {remedy.Targets[0]} --dry-run",
             RemediationAction.WatchDisk => "disk list --state=hung",
+            RemediationAction.CheckVolumes => "runbook NoAllocatableVolumes",
             RemediationAction.FindCause => "runbook ClientsCannotWrite",
             _ => null,
         };

@@ -85,6 +85,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
                     RemediationAction.ConnectExporter
                     or RemediationAction.StartKafka
                     or RemediationAction.FreeSpace
+                    or RemediationAction.CheckVolumes
                     or RemediationAction.RestartScheduler
                     or RemediationAction.StartScheduler
                 )

@@ -1,0 +1,134 @@
+namespace ClustermgrExporter.Scenarios.Alerts;
+
+/// <summary>What pages, and what it advises, while no volume can be allocated.</summary>
+public sealed class VolumeShortageTests
+{
+    private const string NoneIdle = "2:00-20:00 stat volume_stat.can_alloc_volume 0",
+        Full = $"0:00 use hosts 2 1; 0:00-20:00 writable 0.06; {NoneIdle}",
+        Maintenance = $"1:00 host 1 off; {NoneIdle}",
+        Traffic = "0:00 traffic 10",
+        AddDisks = "In z0, add disks to the full hosts, or add a blobnode.";
+
+    [Theory]
+    [InlineData($"{Full}; {Traffic}; 2:00 failures 100", "access", "No client can write")]
+    [InlineData(Full, "", "Writes at risk")]
+    [InlineData("0:00 use hosts 2 1", "", "No client can write")]
+    public void OutOfSpaceNamesTheIdcThatLacksHostsWithFreeChunks(string steps, string settings, string impact)
+    {
+        var page = Play("7:30", steps, settings).Last.Paging.Open.Single(page => page.Key.Kind == PageKind.OutOfSpace);
+
+        Assert.Equal($"{impact}: too few hosts in z0 have free chunks", page.Title);
+        Assert.StartsWith(AddDisks, page.Advice, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void DeadHostsThatPreventNewVolumesAreStartedAndNotReplaced()
+    {
+        var (analysis, _) = Play(
+            "4:00",
+            $"0:00 use hosts 1 1; 1:00 host 2 off; {NoneIdle}; {Traffic}; 2:00 failures 100"
+        );
+
+        Assert.StartsWith(
+            "Start blobnode 10.1.0.2:8889",
+            $"{analysis.Incidents[0].Remediation[0]}",
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            analysis.Incidents.SelectMany(incident => incident.Remediation),
+            step => step.Action == RemediationAction.FreeSpace
+        );
+    }
+
+    [Theory]
+    [InlineData("", "")]
+    [InlineData("0:00 use hosts 1 1", "")] // four hosts are enough
+    [InlineData("", "hosts=2")] // host_aware is off
+    public void NoIdcIsCalledFullWhileItHasRoomForAVolume(string steps, string settings)
+    {
+        var (analysis, _) = Play(
+            "3:00",
+            $"{steps}; {NoneIdle}; {Traffic}; 2:00 failures 100",
+            $"access {settings}".Trim()
+        );
+
+        Assert.Equal(RemediationAction.CheckVolumes, analysis.Incidents[0].Remediation[0].Action);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("; 0:00 busy on; 0:00 noise 1")]
+    public void AStoppedHostPagesNobodyWhileWritesSucceedWithoutIdleVolumes(string steps)
+    {
+        var (analysis, paged) = Play("11:00", $"{Maintenance}; {Traffic}{steps}");
+
+        Assert.Empty(paged);
+        Assert.Equal("at risk", $"{analysis.Clients.Writes!.Word}");
+        Assert.Equal("Writes at risk: blobnode 10.1.0.1:8889 is down", analysis.Incidents[0].Title);
+        Assert.True(analysis.Diagnosis.Holds(ConditionKind.NoIdleVolumes));
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("; 4:00 traffic 0", true)]
+    public void SidecarsPageForALackOfIdleVolumesOnlyOnceTrafficEnds(string steps, bool pages) =>
+        Assert.Equal(
+            pages,
+            Play("4:50", $"{Maintenance}; {Traffic}{steps}", "access", ExporterPlacement.Sidecars).Paged.Count > 0
+        );
+
+    [Theory]
+    [InlineData("3:30", false)] // as during a compaction
+    [InlineData("8:00", true)]
+    public void ALastingLackOfIdleVolumesPutsWritesAtRiskWithoutAPage(string at, bool isAtRisk)
+    {
+        var (analysis, paged) = Play(at, $"{NoneIdle}; {Traffic}");
+
+        Assert.Empty(paged);
+        Assert.Equal(isAtRisk, analysis.Incidents.Any(incident => incident.Impact == Impact.ClientsSoon));
+    }
+
+    [Theory]
+    [InlineData(Maintenance, "", PageKind.HostsDown, "3:30")]
+    [InlineData(Maintenance, "access", PageKind.HostsDown, "3:30")]
+    [InlineData($"{Maintenance}; {Traffic}; 5:00 traffic 0", "access", PageKind.HostsDown, "5:45")]
+    [InlineData($"{Maintenance}; {Traffic}; 5:00 failures 100", "access", PageKind.HostsDown, "5:20")]
+    [InlineData($"{Maintenance}; {Traffic}; 0:00 access shared on", "access", PageKind.HostsDown, "3:30")]
+    [InlineData($"{NoneIdle}; {Traffic}; 7:00 traffic 0", "access", PageKind.OutOfSpace, "7:45")]
+    // Half of the parity is lost.
+    [InlineData(
+        $"{Maintenance}; {Traffic}; 1:00 host 2 off; 1:00 host 3 off; 1:00 host 4 off; 1:00 host 5 off",
+        "access",
+        PageKind.HostsDown,
+        "3:30"
+    )]
+    // Another obstacle.
+    [InlineData($"{NoneIdle}; {Traffic}; 2:00-20:00 writable 0", "access", PageKind.OutOfSpace, "3:30")]
+    public void ALackOfIdleVolumesPagesWithoutFurtherDelayUnlessItIsSeenToBeHarmless(
+        string steps,
+        string settings,
+        PageKind page,
+        string by
+    ) => Assert.Equal([page], Play(by, steps, settings).Paged);
+
+    private static (ClusterAnalysis Last, HashSet<PageKind> Paged) Play(
+        string duration,
+        string steps,
+        string settings = "access",
+        ExporterPlacement placement = ExporterPlacement.Central
+    )
+    {
+        ClusterAnalysis? last = null;
+        HashSet<PageKind> paged = [];
+        IncidentRun.Play(
+            IncidentTable.Create(["shortage", duration, "", steps, $"{settings} step=5".Trim()]),
+            placement,
+            watch: (_, analysis) =>
+            {
+                last = analysis;
+                paged.UnionWith(analysis.Paging.Open.Select(page => page.Key.Kind));
+            }
+        );
+        return (last!, paged);
+    }
+}
