@@ -114,7 +114,7 @@ public sealed class FailingClientsTests
         );
 
     [Theory]
-    [InlineData(Waves, "Follow the runbook")]
+    [InlineData(Waves, "Read the log of")]
     [InlineData(WavesOfOneService, "Restore connectivity")]
     public void APageAsksForActionBetweenTwoWaves(string steps, string expected)
     {
