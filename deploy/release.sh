@@ -43,6 +43,7 @@ fi
 share=$work/share
 mkdir -p "$share/completions"
 cp -r LICENSE README.md CHANGELOG.md exporter.example.yaml alerts dashboards "$share"
+rm -r "$share/dashboards/source"
 cp -r deploy/systemd "$share/systemd"
 "$tool" man >"$share/clustermgr-exporter.1"
 for shell in bash zsh fish; do "$tool" completion $shell >"$share/completions/clustermgr-exporter.$shell"; done

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Writes everything that is generated: the rules files from alerts/source, docs/metrics.md, the other generated parts of
-# the manual, and the golden files. Read the diff before you commit it.
+# Writes everything that is generated: the rules files from alerts/source, the dashboards from dashboards/source,
+# docs/metrics.md, the other generated parts of the manual, and the golden files. Needs jsonnet and jq.
+# Read the diff before you commit it.
 #   tests/regenerate.sh                       everything; this plays all incidents
-#   tests/regenerate.sh GoldenMetricsTests    the rules files, and only the files of these test classes
+#   tests/regenerate.sh GoldenMetricsTests    the rules and dashboards, and only the files of these test classes
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -12,9 +13,13 @@ generate() {
   printf '%s\n' "$rules" >"alerts/$2"
 }
 
-# The program embeds the rules files, so they come first.
+# The program embeds the rules files and the dashboards, so they come first.
 generate classic.yaml clustermgr.rules.yaml
 generate compact.yaml clustermgr-compact.rules.yaml
+for name in fleet cluster exporter; do
+  dashboard=$(dashboards/source/generate.sh $name)
+  printf '%s\n' "$dashboard" >dashboards/$name.json
+done
 
 if [ $# -eq 0 ]; then
   mapfile -t files < <(git grep --untracked -lE '(GoldenFile|TimelineFile)\.AssertMatches|MistakeTable\.' 'tests/*Tests.cs')

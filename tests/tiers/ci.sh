@@ -5,7 +5,7 @@
 start formatting check_format
 start build "${short_lived[@]}" dotnet build Exporter.sln -c Release -v minimal
 check "programs that the tests use" install_or_skip promtool=prometheus amtool=prometheus-alertmanager \
-  groff=groff-base curl=curl /bin/kill=procps || finish
+  groff=groff-base curl=curl /bin/kill=procps jsonnet=jsonnet jq=jq || finish
 check "build, with warnings as errors" await build || finish
 start Exporter.Scenarios run_busy_tests Exporter.Scenarios -maxThreads 1.5x # the largest share, or it ends last
 start Exporter.Tests run_unit_tests Exporter.Tests

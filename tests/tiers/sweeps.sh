@@ -2,7 +2,8 @@
 # shellcheck shell=bash
 
 check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager \
-  chromium=chromium groff=groff-base curl=curl /bin/kill=procps zsh=zsh fish=fish node=nodejs npm=npm || finish
+  chromium=chromium groff=groff-base curl=curl /bin/kill=procps zsh=zsh fish=fish node=nodejs npm=npm \
+  jsonnet=jsonnet jq=jq || finish
 check "npm packages that the tests use" install_npm_packages tests/web || finish
 check "build" "${short_lived[@]}" dotnet build Exporter.sln -c Release -p:RunAnalyzers=false -v minimal || finish
 check "the last release" build_last_release
