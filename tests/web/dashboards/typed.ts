@@ -32,7 +32,7 @@ type Field<Custom> = Omit<Known<Json<FieldConfig>>, 'custom'> & { unit: string; 
 /** The properties of the dashboards' queries. Grafana does not publish a type for Prometheus queries. */
 interface PrometheusQuery {
   interval?: string;
-  datasource: Json<DataSourceRef>;
+  datasource?: Json<DataSourceRef>;
   editorMode: 'code';
   expr: string;
   format: 'table' | 'time_series';
