@@ -39,7 +39,8 @@ local state = [
   },
   p.countGraph('Degraded volumes', id=58, w=6, h=9) {
     help: 'Volumes with a unit on a disk that has failed, or whose host is down. The number falls while a repair works.
-      A gap means that the risk is not known. Normal: 0. If it does not fall, see the row “Repair”.',
+      A gap means that the risk is not known. A peak between two points can show too low. Normal: 0. If it does not
+      fall, see the row “Repair”.',
     queries: [p.query(q.degradedVolumes, 'volumes')],
     color: p.orange,
     decimals: 0,
@@ -211,7 +212,7 @@ local space = d.row('Space, disks and volumes', id=29, collapsed=false, panels=[
   p.graph('Space', id=31, w=10, h=7) {
     help: 'Total, used, free and writable space. Space that is free but not writable is on expired or read-only disks,
       or on disks without free chunks. Normal: used rises slowly, writable stays well above 0.',
-    queries: [p.query(q.space(kind), '{{node_type}} ' + kind) for kind in ['total', 'used', 'free']] + [p.query(q.writableSpace, '{{node_type}} writable')],
+    queries: [p.query(q.space(kind), '{{node_type}} ' + kind) for kind in ['total', 'used', 'free', 'writable']],
     unit: 'bytes',
     overrides: [
       p.matching('/ total$/', [p.color(p.gray)]),
@@ -273,7 +274,8 @@ local space = d.row('Space, disks and volumes', id=29, collapsed=false, panels=[
   },
   p.countGraph('Unusable disks', id=35, w=8, h=7) {
     help: 'Disks by state; a disk can be in several. Expired disks send no heartbeat, and clustermgr still counts them
-      as available: they are not repaired until somebody sets them to broken. Normal: 0 of each.',
+      as available: they are not repaired until somebody sets them to broken. A peak between two points shows for one
+      IDC only. Normal: 0 of each.',
     queries: [p.query(q.unusableDisks, '{{state}}')],
     overrides: [
       p.line('broken', 'red'),
@@ -399,7 +401,7 @@ local repair = d.row('Repair', id=14, panels=[
   },
   p.countGraph('Disks that wait', id=21, w=8, h=8) {
     help: 'Disks that wait for their repair (broken or repairing) or for being dropped. They wait as long as the switch
-      is off. Normal: 0, or falling.',
+      is off. Faults between two points do not show. Normal: 0, or falling.',
     queries: [p.query(q.disksToRepair, 'for repair'), p.query(q.disksToDrop, 'to be dropped')],
     overrides: [p.line('for repair', p.orange), p.line('to be dropped', p.sky)],
   },
@@ -535,7 +537,7 @@ local requests = d.row('Requests of clients (needs access or a canary in the con
   },
   p.graph('Failed requests', id=54, w=10, h=8) {
     help: "Share of the requests that failed by the cluster's fault. Without requests there is no value. Normal: 0%.",
-    queries: [p.query(q.failedShare, '{{operation}}')],
+    queries: [p.query(q.failedShare, '{{operation}}') { minStep: null }],
     unit: 'percentunit',
     softMax: 0.1,
     noValue: 'not measured',
@@ -563,11 +565,11 @@ local volumes = d.row('Volumes at risk (needs volume_scan_interval in the config
     help: "How many more units volumes can lose without losing data, from the last scan of all volumes. None left: alert
       DataAtRisk; do not touch any disk or host until the repair has made progress. One left: VolumeOneLossLeft. Lost
       already: read the runbook before you restart anything. This panel needs volume_scan_interval in the exporter's
-      configuration; the alerts do not. Normal: all can lose two or more.",
+      configuration; the alerts do not. Faults between two points do not show. Normal: all can lose two or more.",
     queries: [
-      p.query(common.worstOfStep('max', q.volumesWith('left="-1"')), 'possibly lost'),
-      p.query(common.worstOfStep('max', q.volumesWith('left="0"')), 'none left'),
-      p.query(common.worstOfStep('max', q.volumesWith('left="1"')), 'one left'),
+      p.query(q.volumesWith('left="-1"'), 'possibly lost'),
+      p.query(q.volumesWith('left="0"'), 'none left'),
+      p.query(q.volumesWith('left="1"'), 'one left'),
       p.query(q.volumesWith('left!~"-1|0|1"'), 'two or more left'),
     ],
     softMax: 5,

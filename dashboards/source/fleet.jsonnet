@@ -91,8 +91,9 @@ local panels = [
     ],
   },
   p.countGraph('Firing alerts', id=8, w=24, h=8) {
-    help: 'Number of firing alerts in the selected clusters: when it began, and how many there are. Normal: none. The
-      dashboard of the cluster links each alert to its runbook.',
+    help: 'Number of firing alerts in the selected clusters: when it began, and how many there are. A point counts all
+      alerts that fired since the previous point. Normal: none. The dashboard of the cluster links each alert to its
+      runbook.',
     queries: [p.query(q.alertsOverTime, '{{severity}}')],
     decimals: 0,
     legend: p.tableLegend,

@@ -37,7 +37,8 @@ local refId(index) = std.char(std.codepoint('A') + index);
     std.strReplace(std.strReplace(joined, '(\n', '('), '\n)', ')'),
 
   // The name is the legend in a graph or tile, and the column of the value in a table.
-  query(expr, name=null): { expr: expr, name: name },
+  // Grafana's rate interval is at least four minimum steps, so a rate has samples even if scraped every minute.
+  query(expr, name=null): { expr: expr, name: name, minStep: if contains(expr, '$__rate_interval') then '1m' },
 
   // Thresholds: the first color, then [from, color] for each further step.
   steps(first, further=[]): {
@@ -88,17 +89,13 @@ local refId(index) = std.char(std.codepoint('A') + index);
 
   local target(panel, index, query) = withoutNulls({
     refId: refId(index),
-    datasource: p.datasource,
     editorMode: 'code',
     expr: p.compact(query.expr),
     format: if panel.type == 'table' then 'table' else 'time_series',
     instant: panel.type == 'table' || panel.type == 'stat',
     range: !self.instant,
     legendFormat: if panel.type != 'table' then query.name,
-    // Grafana's rate interval is at least four minimum steps, so a rate has samples even if scraped every minute.
-    interval:
-      if contains(query.expr, '$__rate_interval') then '1m'
-      else if contains(query.expr, '[$__interval:15s]') then '15s',
+    interval: query.minStep,
   }),
 
   // Links to a panel contain its id, so never change or reuse one. The grid is 24 wide.

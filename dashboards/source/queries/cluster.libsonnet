@@ -1,7 +1,12 @@
 // The queries of the dashboard of one cluster, in the order of its rows.
 local common = import 'common.libsonnet';
 
-local worst = common.worstOfStep;
+local highest = common.highest;
+local lowest(selector) = '(min_over_time(%s[$__interval]) or %s)' % [selector, selector];
+
+// A total that also shows faults within the step. The maxima of its parts may be from different times, and their sum
+// would overstate. So this is the current total, or the largest part at any time in the step if that is more.
+local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [total % parts, parts];
 
 {
   local q = self,
@@ -24,11 +29,14 @@ local worst = common.worstOfStep;
     )
   ||| % [common.incidents, common.stateWithoutIncident]),
 
-  worstVolume: worst('min', common.oneCluster(common.worstVolume)),
-  degradedVolumes: worst('max', |||
-    max(sum without (code_mode, missing) (clustermgr_volumes_degraded{cluster="$cluster"}))
+  worstVolume: |||
+    min(%s)
+    or min(clustermgr_intact_volume_units_left{cluster="$cluster"})
+  ||| % lowest('clustermgr_worst_volume_units_left{cluster="$cluster"}'),
+  degradedVolumes: |||
+    max(%s)
     or 0 * max(clustermgr_intact_volume_units_left{cluster="$cluster"})
-  |||),
+  ||| % totalOrPeak('sum without (code_mode, missing) (%s)', 'clustermgr_volumes_degraded{cluster="$cluster"}'),
 
   // The compact rules have one alert for all tickets, so a ticket takes its name from its label.
   firingAlerts: |||
@@ -126,27 +134,38 @@ local worst = common.worstOfStep;
   ||| % { last: common.exactCluster(common.lastAnswerAt) },
 
   // In the query of a timeline, the first case that applies gives the number of the state.
+  local inRole(states) = 'clustermgr_raft_state{cluster="$cluster",member=~"$member",state%s}' % states,
   membersOverTime: |||
-    0 * (%s == 0)
-    or %s
-    or max by (member) (clustermgr_raft_state{cluster="$cluster",member=~"$member",state="leader"} == 1)
-    or 2 * max by (member) (clustermgr_raft_state{cluster="$cluster",member=~"$member",state="follower"} == 1)
-  ||| % [worst('min', q.memberUp), worst('max', |||
-    3 * max by (member) (clustermgr_raft_state{cluster="$cluster",member=~"$member",state=~"candidate|pre_candidate"} == 1)
-    or 4 * max by (member) (clustermgr_raft_state{cluster="$cluster",member=~"$member",state="unknown"} == 1)
-  |||)],
+    0 * (max by (member) %(up)s == 0)
+    # A host that fails takes its sidecar along. Believe the other sidecars if the member's own has missed scrapes in
+    # this step. If it has not, the other sidecar is the one that was partitioned.
+    or 0 * (max by (member) %(upForOthers)s == 0) unless on (member) (
+      clustermgr_up{cluster="$cluster"} unless %(scrapes)s < on () group_left () max(%(scrapes)s) - 1
+    )
+    or 3 * max by (member) (%(candidate)s == 1)
+    or 4 * max by (member) (%(unknown)s == 1)
+    or max by (member) (%(leader)s == 1)
+    or 2 * max by (member) (%(follower)s == 1)
+  ||| % {
+    up: lowest('clustermgr_up{cluster="$cluster",member=~"$member"}'),
+    upForOthers: lowest('clustermgr_other_member_up{cluster="$cluster",member=~"$member"}'),
+    scrapes: 'count_over_time(clustermgr_up{cluster="$cluster"}[$__interval])',
+    candidate: highest(inRole('=~"candidate|pre_candidate"')),
+    unknown: highest(inRole('="unknown"')),
+    leader: inRole('="leader"'),
+    follower: inRole('="follower"'),
+  },
   commitRate: |||
     max by (member) (
       clamp_min(deriv(clustermgr_raft_commit_index{cluster="$cluster",member=~"$member"}[$__rate_interval]), 0)
     )
   |||,
-  peerLag: worst('max', 'min by (peer, host) (clustermgr_raft_peer_lag_entries{cluster="$cluster"})'),
+  peerLag: 'min by (peer, host) (clustermgr_raft_peer_lag_entries{cluster="$cluster"})',
 
   // Space, disks and volumes.
   blobnodeSpace(kind): 'max(clustermgr_space_%s_bytes{cluster="$cluster",node_type="blobnode"})' % kind,
   space(kind): common.oneCluster(common.space(kind)),
-  writableSpace: worst('min', q.space('writable')),
-  writableShare: worst('min', common.oneCluster(common.writableShare)),
+  writableShare: common.oneCluster(common.writableShare),
 
   // The value is the start of the state in milliseconds, or 0 if the start is not known.
   abnormalDisks: |||
@@ -189,24 +208,25 @@ local worst = common.worstOfStep;
     max by (idc, node_type) (clustermgr_disks_out_of_service{cluster="$cluster",idc=~"$idc"})
     - %s
   ||| % q.disksIn('repairing'),
-  unusableDisks: worst('max', |||
-    sum by (state) (max by (idc, node_type, state) (clustermgr_disks{cluster="$cluster",idc=~"$idc",state=~"broken|repairing|silent|readonly|dropping"}))
-    or count by (state) (max by (state, disk_id) (clustermgr_disk_health_info{cluster="$cluster",idc=~"$idc",state=~"failed|hung"}))
-  |||),
+  local listed = 'clustermgr_disks{cluster="$cluster",idc=~"$idc",state=~"broken|repairing|silent|readonly|dropping"}',
+  local measured = 'clustermgr_disk_health_info{cluster="$cluster",idc=~"$idc",state=~"failed|hung"}',
+  unusableDisks: 'max by (state) (%s\nor %s)' % [
+    totalOrPeak('sum by (state) (max by (idc, node_type, state) (%s))', listed),
+    totalOrPeak('count by (state) (max by (state, disk_id) (%s))', measured),
+  ],
   volumesByStatus: 'max by (status) (clustermgr_volumes{cluster="$cluster"})',
-  allocatableVolumes: worst('min', 'max(clustermgr_volumes_allocatable{cluster="$cluster"})'),
+  allocatableVolumes: 'max(clustermgr_volumes_allocatable{cluster="$cluster"})',
   registeredVolumes: 'max(clustermgr_volumes_registered{cluster="$cluster"})',
 
   // Tasks and services.
-  tasksOverTime: |||
-    %s
-    or max by (task) (clustermgr_task_switch{cluster="$cluster",state="enabled"} == 1)
-    or 5 * max by (task) (clustermgr_task_switch{cluster="$cluster",state="unknown"} == 1)
-  ||| % worst('max', |||
-    2 * max by (task) (clustermgr_task_switch{cluster="$cluster",state="disabled"} == 1)
-    or 3 * max by (task) (clustermgr_task_switch{cluster="$cluster",state="ineffective"} == 1)
-    or 4 * max by (task) (clustermgr_task_switch{cluster="$cluster",state="unset"} == 1)
-  |||),
+  local switch(state) = 'clustermgr_task_switch{cluster="$cluster",state="%s"}' % state,
+  tasksOverTime: std.join('\nor ', [
+    '2 * max by (task) (%s == 1)' % highest(switch('disabled')),
+    '3 * max by (task) (%s == 1)' % highest(switch('ineffective')),
+    '4 * max by (task) (%s == 1)' % highest(switch('unset')),
+    'max by (task) (%s == 1)' % switch('enabled'),
+    '5 * max by (task) (%s == 1)' % switch('unknown'),
+  ]),
   // A switch is unknown only if no exporter can read it.
   switches: |||
     max by (task, state) (clustermgr_task_switch{cluster="$cluster",state!="unknown"} == 1)
@@ -232,44 +252,44 @@ local worst = common.worstOfStep;
   timeLeft: 'avg by (disk_id, task) (clustermgr_disk_migration_remaining_seconds{cluster="$cluster"})',
   sinceLastJob:
     'time() - max by (disk_id, task) (clustermgr_disk_migration_advanced_timestamp_seconds{cluster="$cluster"})',
-  waitingJobs: worst('max', 'max by (task) (%s)' % unfinished('clustermgr_task_migration_jobs')),
-  disksToRepair: worst('max', |||
+  waitingJobs: 'max by (task) (%s)' % unfinished('clustermgr_task_migration_jobs'),
+  disksToRepair: |||
     max(
       sum without (idc, node_type, state) (clustermgr_disks{cluster="$cluster",state=~"broken|repairing"})
       or count without (disk_id, host, path, idc, rack, state) (
         clustermgr_disk_info{cluster="$cluster",state=~"broken|repairing"}
       )
     )
-  |||),
-  disksToDrop: worst('max', 'sum(max by (idc, node_type) (clustermgr_disks{cluster="$cluster",state="dropping"}))'),
-  sinceProgress(task): worst('max', |||
+  |||,
+  disksToDrop: 'sum(max by (idc, node_type) (clustermgr_disks{cluster="$cluster",state="dropping"}))',
+  sinceProgress(task): |||
     time() - max(min by (disk_id) (clustermgr_disk_migration_advanced_timestamp_seconds{cluster="$cluster",task="%s"}))
-  ||| % task),
+  ||| % task,
 
   // More about raft, space and disks.
-  peersOverTime: |||
-    %s
-    or %s
-    or max by (peer, host) (clustermgr_raft_peer_state{cluster="$cluster",state="replicate"} == 1)
-    # The leader is the only active peer without a state.
-    or 5 * max by (peer, host) (clustermgr_raft_peer_active{cluster="$cluster"} == 1)
-  ||| % [worst('min', '0 * (max by (peer, host) (clustermgr_raft_peer_active{cluster="$cluster"}) == 0)'), worst('max', |||
-    2 * max by (peer, host) (clustermgr_raft_peer_state{cluster="$cluster",state="snapshot"} == 1)
-    or 3 * max by (peer, host) (clustermgr_raft_peer_state{cluster="$cluster",state="probe"} == 1)
-    or 4 * max by (peer, host) (clustermgr_raft_peer_state{cluster="$cluster",state="unknown"} == 1)
-  |||)],
-  namedLeader: worst('min', |||
+  local peerIn(state) = 'clustermgr_raft_peer_state{cluster="$cluster",state="%s"}' % state,
+  peersOverTime: std.join('\nor ', [
+    // Takes min: to the sidecar of a leader that died in this step, that peer was always active.
+    '0 * (min by (peer, host) %s == 0)' % lowest('clustermgr_raft_peer_active{cluster="$cluster"}'),
+    '2 * max by (peer, host) (%s == 1)' % highest(peerIn('snapshot')),
+    '3 * max by (peer, host) (%s == 1)' % highest(peerIn('probe')),
+    '4 * max by (peer, host) (%s == 1)' % highest(peerIn('unknown')),
+    'max by (peer, host) (%s == 1)' % peerIn('replicate'),
+    // The leader is the only active peer without a state.
+    '5 * max by (peer, host) (clustermgr_raft_peer_active{cluster="$cluster"} == 1)',
+  ]),
+  namedLeader: |||
     max by (member) (
       clustermgr_raft_leader_node_id{cluster="$cluster",member=~"$member"}
       and clustermgr_up{cluster="$cluster",member=~"$member"} == 1
     )
-  |||),
-  notApplied: worst('max', |||
+  |||,
+  notApplied: |||
     min by (member) (
       clustermgr_raft_commit_index{cluster="$cluster",member=~"$member"}
       - clustermgr_raft_applied_index{cluster="$cluster",member=~"$member"}
     )
-  |||),
+  |||,
   writableTime: 'avg_over_time((%s)[$__range:$__interval])' % q.canWrite,
   spaceLasts: common.oneCluster(common.spaceLasts),
 
@@ -281,13 +301,13 @@ local worst = common.worstOfStep;
       or max by (idc) (clustermgr_chunks{%(matchers)s,node_type="blobnode"} - clustermgr_chunks_free{%(matchers)s})
     ||| % { matchers: matchers },
   },
-  freeChunksByIdc: worst('min', '%(usable)s\n/ (%(usable)s + (%(used)s) > 0)' % chunks('cluster="$cluster",idc=~"$idc"')),
-  freeChunks: worst('min', 'sum(%(usable)s)\n/ (sum(%(usable)s + (%(used)s)) > 0)' % chunks('cluster="$cluster"')),
+  freeChunksByIdc: '%(usable)s\n/ (%(usable)s + (%(used)s) > 0)' % chunks('cluster="$cluster",idc=~"$idc"'),
+  freeChunks: 'sum(%(usable)s)\n/ (sum(%(usable)s + (%(used)s)) > 0)' % chunks('cluster="$cluster"'),
   emptiestDisk: 'min(clustermgr_disk_chunks_used_ratio{cluster="$cluster",idc=~"$idc",of="emptiest"})',
   fullestDisk: 'max(clustermgr_disk_chunks_used_ratio{cluster="$cluster",idc=~"$idc",of="fullest"})',
   medianDisk: 'max by (idc) (clustermgr_disk_chunks_used_ratio{cluster="$cluster",idc=~"$idc",of="median"})',
-  disksByHealth: worst('max', 'max by (state) (clustermgr_disks_by_health{cluster="$cluster",state!="ok"})'),
-  hostsShortOfChunks: worst('max', 'max(clustermgr_hosts_short_of_chunks{cluster="$cluster"})'),
+  disksByHealth: 'max by (state) (clustermgr_disks_by_health{cluster="$cluster",state!="ok"})',
+  hostsShortOfChunks: 'max(clustermgr_hosts_short_of_chunks{cluster="$cluster"})',
   hostFreeChunks: 'max by (host, idc) (clustermgr_host_chunks_free{cluster="$cluster",idc=~"$idc"})',
   hostShareOfMedian: |||
     %s
@@ -305,14 +325,14 @@ local worst = common.worstOfStep;
     / (sum(increase(%(all)s[$__range])) > 0)
   ||| % requests,
   requestRate: 'max by (operation) (sum without (result) (rate(%(all)s[$__rate_interval])))' % requests,
-  failedShare: worst('max', |||
-    max by (operation) (sum without (result) (rate(%(failed)s[4m])))
-    / (max by (operation) (sum without (result) (rate(%(all)s[4m]))) > 0)
-  ||| % requests),
-  sinceCanarySuccess: worst('max', |||
+  // The shortest window shows a brief outage at its full height. With rare scrapes, only the longer one has samples.
+  local briefRate(counter) =
+    'max by (operation) (sum without (result) (rate(%s[$__rate_interval]) or rate(%s[4m])))' % [counter, counter],
+  failedShare: '%s\n/ (%s > 0)' % [briefRate(requests.failed), briefRate(requests.all)],
+  sinceCanarySuccess: |||
     time() - max by (host, endpoint) (clustermgr_canary_last_success_timestamp_seconds{cluster="$cluster"})
-  |||),
-  canaryDuration: worst('max', 'max by (host, endpoint) (clustermgr_canary_duration_seconds{cluster="$cluster"})'),
+  |||,
+  canaryDuration: 'max by (host, endpoint) (clustermgr_canary_duration_seconds{cluster="$cluster"})',
 
   // Volumes at risk.
   volumesWith(matcher): |||

@@ -18,9 +18,8 @@ local replaceAll(text, pairs) = std.foldl(function(result, pair) std.strReplace(
   ]),
 
   // The highest value in each step of a graph. A step can be shorter than the scrape interval, and have no sample.
+  // Never use a subquery for this: at 30 days it is slow in Prometheus, and VictoriaMetrics rejects it.
   highest(selector): '(max_over_time(%s[$__interval]) or %s)' % [selector, selector],
-
-  worstOfStep(aggregation, query): '%s_over_time((\n%s\n)[$__interval:15s])' % [aggregation, query],
 
   clusterNames: 'label_values(clustermgr_up, cluster)',
   memberNames: 'label_values(clustermgr_up{cluster=~"$cluster"}, member)',

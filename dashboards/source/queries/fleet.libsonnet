@@ -44,10 +44,10 @@ common {
   local firing = 'ALERTS{cluster=~"$cluster",alertname=~"Clustermgr.+",alertstate="firing",'
                  + 'severity=~"page|critical|ticket|warning"}',
   alertsOverTime: |||
-    %s
+    count by (severity) (max by (%s) %s)
     or on () label_replace(
       0 * group(clustermgr_up{cluster=~"$cluster"}) and on () clustermgr:url,
       "severity", "any severity", "", ""
     )
-  ||| % q.worstOfStep('max', 'count by (severity) (max by (%s) (%s))' % [q.alertLabels, firing]),
+  ||| % [q.alertLabels, q.highest(firing)],
 }

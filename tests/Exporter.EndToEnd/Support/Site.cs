@@ -64,6 +64,20 @@ internal sealed class Site : IAsyncDisposable
             )
         ).Url;
 
+    /// <summary>Starts prometheus or victoria-metrics as a store for a month of past samples.</summary>
+    public Task<(Uri Url, ChildProcess Child)> StartStoreAsync(string program) =>
+        program == "prometheus"
+            ? StartPrometheusAsync(
+                "{}",
+                "--web.enable-remote-write-receiver",
+                $"--storage.tsdb.path={CreateDirectory()}",
+                "--storage.tsdb.retention.time=90d",
+                // Prometheus rejects samples that are older than half of this duration.
+                "--storage.tsdb.min-block-duration=90d",
+                "--storage.tsdb.max-block-duration=90d"
+            )
+            : StartAsync(program, "-httpListenAddr", "health", [$"-storageDataPath={CreateDirectory()}"]);
+
     public async Task<(Uri Store, Uri Engine)> StartVictoriaMetricsAsync(
         string scrape,
         Uri alertmanager,

@@ -52,15 +52,10 @@ public sealed class GrafanaBehaviorTests
     public void RatesHaveSamplesWhenScrapedEveryMinute() =>
         AssertEach(
             GetPanels().SelectMany(panel => Objects(panel, "targets")),
-            target => Text(target, "interval") == "1m" == Text(target, "expr").Contains("$__rate_interval")
-        );
-
-    /// <summary>A subquery has no result if its range is shorter than its own step.</summary>
-    [Fact]
-    public void StepsAreLongEnoughForTheirSubqueries() =>
-        AssertEach(
-            GetPanels().SelectMany(panel => Objects(panel, "targets")),
-            target => Text(target, "interval") == "15s" == Text(target, "expr").Contains(QueryChecks.EachStep)
+            target =>
+                Text(target, "interval")
+                == "1m"
+                == QueryChecks.RateWithFallback().Replace(Text(target, "expr"), "").Contains("$__rate_interval")
         );
 
     /// <summary>When a query variable refreshes, Grafana replaces a value that the query does not list.</summary>

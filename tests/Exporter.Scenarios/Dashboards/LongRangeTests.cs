@@ -11,6 +11,11 @@ public sealed class LongRangeTests
         select ($"{name}/{query.Panel}/{query.RefId}", query.Expression)
     ).ToDictionary();
 
+    /// <summary>At 30 days, a subquery is slow in Prometheus, and VictoriaMetrics rejects it.</summary>
+    [Fact]
+    public void NoGraphHasASubquery() =>
+        Assert.DoesNotContain(Graphs, graph => Regex.IsMatch(graph.Value, @"\[[^\]]*:[^\]]*\]"));
+
     [Fact]
     public async Task FaultsThatEndedWithinAStepAreShown()
     {
@@ -42,5 +47,97 @@ public sealed class LongRangeTests
 
         double Find(string graph, string? label = null) =>
             shown[(graph, at)].Single(row => label is null || row.Labels.ContainsValue(label)).Value;
+    }
+
+    [Theory, InlineData("30m", 5, 7), InlineData("5s", 4, 1)]
+    public async Task FaultsAtDifferentTimesOfAStepAreNotAddedUp(string step, int disks, int volumes)
+    {
+        var input = Record(minute =>
+            [
+                Sample("disks", "idc=z0,state=silent", minute == 2 ? 5 : 2),
+                Sample("disks", "idc=z1,state=silent", minute == 4 ? 5 : 2),
+                Sample("volumes_degraded", $"missing={(minute < 5 ? 2 : 1)}", minute < 9 ? 7 : 1),
+            ]
+        );
+
+        Assert.Equal(disks, await EvaluateAsync("cluster/Unusable disks/A", step, input));
+        Assert.Equal(volumes, await EvaluateAsync("cluster/Degraded volumes/A", step, input));
+    }
+
+    /// <summary>Sidecar b cannot reach member a for some minutes. Either the host of a is down with its sidecar, or b
+    /// is partitioned.</summary>
+    [Theory]
+    [InlineData(true, 6, "30m", 0)]
+    [InlineData(true, 6, "1m", 2)]
+    [InlineData(true, 11, "5s", 0)]
+    [InlineData(false, 6, "30m", 2)]
+    [InlineData(false, 11, "5s", 2)]
+    public async Task OtherSidecarsShowAMemberAsDownOnlyWhileItsOwnIsGone(
+        bool isGone,
+        int until,
+        string step,
+        int state
+    )
+    {
+        var input = Record(minute =>
+        {
+            List<KeyValuePair<string, string>> samples = [Sample("up", "instance=b,member=b", 1)];
+            var isUnreachable = minute >= 2 && minute < until;
+            if (isUnreachable)
+            {
+                samples.Add(Sample("other_member_up", "instance=b,member=a", 0));
+            }
+            if (!(isUnreachable && isGone))
+            {
+                samples.Add(Sample("up", "instance=a,member=a", 1));
+                samples.Add(Sample("raft_state", "instance=a,member=a,state=follower", 1));
+            }
+            return samples;
+        });
+
+        Assert.Equal(state, await EvaluateAsync("cluster/Members over time/A", step, input));
+    }
+
+    [Fact]
+    public async Task ALeaderThatDiedWithinAStepIsShownAsAPeerWithoutContact()
+    {
+        var input = Record(minute =>
+            [
+                Sample(
+                    "raft_peer_active",
+                    $"instance={(minute < 2 ? "old" : "new")},peer=1",
+                    minute is >= 2 and < 6 ? 0 : 1
+                ),
+            ]
+        );
+
+        Assert.Equal(0, await EvaluateAsync("cluster/Peers as the leader sees them/A", "30m", input));
+    }
+
+    private static KeyValuePair<string, string> Sample(string metric, string labels, int value) =>
+        new($"clustermgr_{metric}{{cluster=\"prod\",{Regex.Replace(labels, @"=(\w+)", "=\"$1\"")}}}", $"{value}");
+
+    /// <summary>Scrapes every 15 s for ten minutes.</summary>
+    private static InputSeries Record(Func<int, IEnumerable<KeyValuePair<string, string>>> getSamplesOfMinute)
+    {
+        var input = new InputSeries(TimeSpan.FromSeconds(15));
+        for (var scrape = 0; scrape <= 40; scrape++)
+        {
+            input.Add(getSamplesOfMinute(scrape / 4));
+        }
+        return input;
+    }
+
+    /// <summary>Returns the only value of a graph 10 s after the last scrape.</summary>
+    private static async Task<double> EvaluateAsync(string graph, string step, InputSeries input)
+    {
+        var at = TimeSpan.FromSeconds(610);
+        var shown = await ShippedQueries.EvaluateAsync(
+            new() { [graph] = ShippedQueries.Interpolate(Graphs[graph], step) },
+            input,
+            [at],
+            TestContext.Current.CancellationToken
+        );
+        return Assert.Single(shown[(graph, at)]).Value;
     }
 }

@@ -6,9 +6,6 @@ namespace ClustermgrExporter.Scenarios.Dashboards;
 /// links preserve the variables.</summary>
 internal static partial class QueryChecks
 {
-    /// <summary>The subquery with which a graph looks at all of each step, to show the worst value.</summary>
-    public const string EachStep = "[$__interval:15s]";
-
     private const string Source = "${datasource}";
     private const int LongestQuery = 2000;
 
@@ -75,9 +72,7 @@ internal static partial class QueryChecks
         {
             yield return $"{where}: an expression of {text.Length} characters";
         }
-        // Inside such a subquery, a rate must be shorter than the step, and have samples when scraped every minute.
-        var varying = text.Contains(EachStep) ? text.Replace(EachStep, "").Replace("[4m]", "") : text;
-        if (Interval().Match(varying) is { Success: true } interval)
+        if (Interval().Match(RateWithFallback().Replace(text, "")) is { Success: true } interval)
         {
             yield return $"{where}: a fixed interval: {interval.Value}";
         }
@@ -146,6 +141,10 @@ internal static partial class QueryChecks
             yield return $"link {Text(link, "title")} loses {carried}";
         }
     }
+
+    /// <summary>Matches a rate that falls back to a window that has samples when scraped every minute.</summary>
+    [GeneratedRegex(@"rate\(([^\[]+)\[\$__rate_interval\]\) or rate\(\1\[4m\]\)")]
+    public static partial Regex RateWithFallback();
 
     // Matches a hard-coded duration in a range, subquery step or offset. "offset 6h" is allowed, because the time until
     // full is always computed over six hours.
