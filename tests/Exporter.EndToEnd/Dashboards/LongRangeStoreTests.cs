@@ -13,10 +13,12 @@ public sealed class LongRangeStoreTests
     {
         await using var site = new Site();
         var month = new StoredMonth();
-        var (url, _) = await site.StartStoreAsync(program);
-        using var store = new HttpClient { BaseAddress = url, Timeout = TimeSpan.FromMinutes(3) };
         // The first half of the six hours has steps that are shorter than the scrape interval.
-        await month.WriteAsync(url, age => age > 3 * Hour ? 60 : 15, Ct);
+        Func<Uri, Task> fill = to => month.WriteAsync(to, age => age > 3 * Hour ? 60 : 15, Ct);
+        var (url, _) = await (
+            program == "prometheus" ? site.StartFilledPrometheusAsync(fill) : site.StartFilledVictoriaMetricsAsync(fill)
+        );
+        using var store = new HttpClient { BaseAddress = url, Timeout = TimeSpan.FromMinutes(3) };
         await WaitUntilSearchableAsync(store, month, program);
 
         var results = new Dictionary<(string Name, long Range), (GrafanaRequest Request, JsonNode Body)>();
@@ -83,10 +85,9 @@ public sealed class LongRangeStoreTests
         ];
         await using var site = new Site();
         var month = new StoredMonth();
-        var (url, child) = await site.StartStoreAsync("prometheus");
+        var (url, child) = await site.StartFilledPrometheusAsync(to => month.WriteAsync(to, _ => 10, Ct));
         using var store = new HttpClient { BaseAddress = url, Timeout = TimeSpan.FromMinutes(3) };
         using var process = Process.GetProcessById(child.Id);
-        await month.WriteAsync(url, _ => 10, Ct);
 
         // The dashboards take turns, so that the load of the machine affects both.
         List<double>[] seconds =

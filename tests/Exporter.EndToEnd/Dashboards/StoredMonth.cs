@@ -36,12 +36,21 @@ internal sealed class StoredMonth
         using var http = new HttpClient { Timeout = ExporterProcess.Patience };
         foreach (var series in all.Concat(GetSeriesOfFaults()))
         {
-            using var content = RemoteWrite.Encode(
-                [("__name__", series.Name), ("job", "clustermgr"), ("instance", "exporter:19998"), .. series.Labels],
-                GetSamples(Describe(series), scrapes)
-            );
-            using var response = await http.PostAsync(new Uri(store, "api/v1/write"), content, ct);
-            Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(ct));
+            (string, string)[] labels =
+            [
+                ("__name__", series.Name),
+                ("job", "clustermgr"),
+                ("instance", "exporter:19998"),
+                .. series.Labels,
+            ];
+            var samples = GetSamples(Describe(series), scrapes).ToArray();
+            // Prometheus reads a series slowly while its last write was large.
+            foreach (var part in samples.Chunk(samples.Length - 1))
+            {
+                using var content = RemoteWrite.Encode(labels, part);
+                using var response = await http.PostAsync(new Uri(store, "api/v1/write"), content, ct);
+                Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(ct));
+            }
         }
     }
 

@@ -64,19 +64,37 @@ internal sealed class Site : IAsyncDisposable
             )
         ).Url;
 
-    /// <summary>Starts prometheus or victoria-metrics as a store for a month of past samples.</summary>
-    public Task<(Uri Url, ChildProcess Child)> StartStoreAsync(string program) =>
-        program == "prometheus"
-            ? StartPrometheusAsync(
-                "{}",
-                "--web.enable-remote-write-receiver",
-                $"--storage.tsdb.path={CreateDirectory()}",
-                "--storage.tsdb.retention.time=90d",
-                // Prometheus rejects samples that are older than half of this duration.
-                "--storage.tsdb.min-block-duration=90d",
-                "--storage.tsdb.max-block-duration=90d"
-            )
-            : StartAsync(program, "-httpListenAddr", "health", [$"-storageDataPath={CreateDirectory()}"]);
+    /// <summary>Returns a Prometheus whose past samples are in a block, as at a site. The samples are first written to
+    /// another Prometheus, because queries of a month in the head would be much slower.</summary>
+    public async Task<(Uri Url, ChildProcess Child)> StartFilledPrometheusAsync(Func<Uri, Task> fill)
+    {
+        const string Retention = "--storage.tsdb.retention.time=90d";
+        var directory = CreateDirectory();
+        var (first, _) = await StartPrometheusAsync(
+            "{}",
+            "--web.enable-remote-write-receiver",
+            "--web.enable-admin-api",
+            $"--storage.tsdb.path={directory}",
+            Retention,
+            // Prometheus rejects samples that are older than half of this duration.
+            "--storage.tsdb.min-block-duration=90d",
+            "--storage.tsdb.max-block-duration=90d"
+        );
+        await fill(first);
+        using var patient = new HttpClient { Timeout = TimeSpan.FromMinutes(10) };
+        using var response = await patient.PostAsync(new Uri(first, "api/v1/admin/tsdb/snapshot"), null, Ct);
+        response.EnsureSuccessStatusCode();
+        var snapshot = Directory.GetDirectories($"{directory}/snapshots").Single();
+        return await StartPrometheusAsync("{}", $"--storage.tsdb.path={snapshot}", Retention);
+    }
+
+    public async Task<(Uri Url, ChildProcess Child)> StartFilledVictoriaMetricsAsync(Func<Uri, Task> fill)
+    {
+        string[] flags = [$"-storageDataPath={CreateDirectory()}"];
+        var (url, child) = await StartAsync("victoria-metrics", "-httpListenAddr", "health", flags);
+        await fill(url);
+        return (url, child);
+    }
 
     public async Task<(Uri Store, Uri Engine)> StartVictoriaMetricsAsync(
         string scrape,
