@@ -18,6 +18,7 @@ version=$("$OLDPWD/artifacts/clustermgr-exporter/clustermgr-exporter" --version 
 
 echo "-- two builds of one commit are the same, byte for byte"
 tar -xzf "clustermgr-exporter-$version-linux-x64.tar.gz" -C "$work"
+[ ! -e "$work/clustermgr-exporter-$version-linux-x64/dashboards/source" ] || fail "the archive has the source of the dashboards"
 cmp "$OLDPWD/artifacts/clustermgr-exporter/clustermgr-exporter" "$work/clustermgr-exporter-$version-linux-x64/clustermgr-exporter"
 # A second build of the Debian package must be identical too.
 (cd "$work/clone" && SOURCE_DATE_EPOCH=$(git log -1 --format=%ct) deploy/deb/build.sh \
