@@ -73,6 +73,8 @@ public sealed class StatusPagePictureTests(Chromium chromium)
             {
                 await Assertions.Expect(opened.Page.Locator(".essentials")).ToContainTextAsync("2 of 3");
             }
+            // The version would be outdated with the next release.
+            await opened.Page.Locator("body > header > p").First.EvaluateAsync("title => title.lastChild.remove()");
             var file = Path.Combine(folder, $"{name}.png");
             await opened.Page.ScreenshotAsync(new() { Path = file });
             opened.AssertNoBrowserErrors();
