@@ -97,7 +97,7 @@ public sealed class ClusterView(
         if (ReferenceEquals(Cluster, _configured))
         {
             await IncludeLeaderAsync(ct);
-            if (_configured.Sidecar)
+            if (_configured.Role is LoneSidecar)
             {
                 await (
                     Analysis.Raft.Leader is { Up: true, Reading.Raft: var leader }
@@ -182,7 +182,7 @@ public sealed class ClusterView(
 
     private async Task UseAsync(ImmutableArray<MemberConfig> members, bool isComplete, CancellationToken ct)
     {
-        Cluster = Cluster with { Members = members, Sidecar = !isComplete };
+        Cluster = Cluster with { Members = members, Role = isComplete ? new CentralExporter() : new LoneSidecar() };
         (_configured, _discoveredLeader) = isComplete ? (Cluster, null) : (_configured, _discoveredLeader);
         Collector = await ReadAsync(Cluster, ct);
     }

@@ -7,6 +7,7 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Analysis.Volumes;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Sidecars;
@@ -109,7 +110,7 @@ public sealed class ClusterAnalysis
     {
         get
         {
-            if (Snapshot.Settings.Beside is not { } name)
+            if (Snapshot.Settings.Role is not SidecarWithPeers(var name))
             {
                 return this;
             }
@@ -122,7 +123,7 @@ public sealed class ClusterAnalysis
             var snapshot = (isOutdated ? Snapshot.WithoutLists() : Snapshot) with
             {
                 Members = [Snapshot.Members[index]],
-                Settings = Snapshot.Settings with { Sidecar = true, Beside = null },
+                Settings = Snapshot.Settings with { Role = new LoneSidecar() },
             };
             var own = MemberAnalysis.Analyze(
                 snapshot,

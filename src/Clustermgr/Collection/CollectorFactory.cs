@@ -30,8 +30,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
     {
         var rules = new AnalysisSettings(config)
         {
-            Sidecar = cluster.Sidecar,
-            Beside = cluster.Beside,
+            Role = cluster.Role,
             UnfoundMembers = cluster.UnfoundMembers,
             CommandFlags = cluster.CommandFlags,
             RunsInPods = cluster

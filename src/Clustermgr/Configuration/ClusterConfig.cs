@@ -43,13 +43,9 @@ public sealed record ClusterConfig
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>True if only one member is configured, by flag, and the other members are unknown.</summary>
-    public bool Sidecar { get; init; }
+    public ExporterRole Role { get; init; } = new CentralExporter();
 
     public bool DiscoversPeers { get; init; } = true;
-
-    /// <summary>The name of a sidecar's own member once it has discovered the other members; otherwise null.</summary>
-    public string? Beside { get; init; }
 
     /// <summary>Describes the members that a sidecar failed to discover; empty if there are none.</summary>
     public string UnfoundMembers { get; init; } = "";
@@ -62,7 +58,12 @@ public sealed record ClusterConfig
 
     /// <summary>The member that this sidecar runs next to; null if the exporter is not a sidecar.</summary>
     public MemberConfig? OwnMember =>
-        Sidecar ? Members.FirstOrDefault() : Members.FirstOrDefault(member => member.Name == Beside);
+        Role switch
+        {
+            LoneSidecar => Members.FirstOrDefault(),
+            SidecarWithPeers sidecar => Members.FirstOrDefault(member => member.Name == sidecar.OwnMember),
+            _ => null,
+        };
 
     /// <summary>False for a loopback address reported by a cluster that runs on another machine.</summary>
     public bool CanReach(MemberUrl address) =>
@@ -84,8 +85,7 @@ public sealed record ClusterConfig
         && Access.SequenceEqual(other.Access)
         && AccessSources.SequenceEqual(other.AccessSources)
         && Sources.SequenceEqual(other.Sources)
-        && Sidecar == other.Sidecar
-        && Beside == other.Beside
+        && Role == other.Role
         && NameClashFix == other.NameClashFix
         && UnfoundMembers == other.UnfoundMembers;
 }

@@ -8,10 +8,7 @@ public sealed record AnalysisSettings : PollSettings
     public AnalysisSettings(PollSettings polls)
         : base(polls) { }
 
-    /// <summary>True if only one member is configured, by flag, and the others are unknown.</summary>
-    public bool Sidecar { get; init; }
-
-    public string? Beside { get; init; }
+    public ExporterRole Role { get; init; } = new CentralExporter();
 
     public string UnfoundMembers { get; init; } = "";
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Canary;
@@ -208,10 +209,19 @@ public sealed record ClusterSnapshot
         }
     }
 
+    /// <summary>The name of the member that a sidecar runs beside; null for a central exporter.</summary>
+    public string? OwnMember =>
+        Settings.Role switch
+        {
+            LoneSidecar => Members[0].Name,
+            SidecarWithPeers sidecar => sidecar.OwnMember,
+            _ => null,
+        };
+
     /// <summary>True for a sidecar that reaches no majority, and has no proof of a quorum. It pages QuorumDown.
     /// </summary>
     public bool IsCutOff =>
-        Settings.Beside is not null
+        Settings.Role is SidecarWithPeers
         && !ReachesMajority
         && LinearizableReadUp is not true
         && !Sidecars.Any(peer => peer.Report?.Clear.Contains(PageLabels.QuorumDown) is true);

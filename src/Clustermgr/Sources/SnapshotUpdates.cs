@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Scheduler;
@@ -98,7 +99,7 @@ public static class SnapshotUpdates
             IsStale(
                 entry.ReadAt
                     + (
-                        settings.Beside is not null && snapshot.LinearizableReadUp is false
+                        settings.Role is SidecarWithPeers && snapshot.LinearizableReadUp is false
                             ? settings.TaskInterval
                             : default
                     ),
@@ -127,7 +128,7 @@ public static class SnapshotUpdates
             before.Members.Any(previous => (previous.Name, previous.Address) == (member.Name, member.Address))
         );
         isSameCluster |=
-            initial.Settings.Sidecar == before.Settings.Sidecar
+            (initial.Settings.Role is LoneSidecar) == (before.Settings.Role is LoneSidecar)
             && stayed * 2 >= Math.Max(before.Members.Length, initial.Members.Length);
         if (initial.Cluster != before.Cluster || !isSameCluster)
         {
@@ -141,7 +142,7 @@ public static class SnapshotUpdates
         return before with
         {
             Settings = settings,
-            Sidecars = settings.Beside is null ? [] : before.Sidecars,
+            Sidecars = settings.Role is not SidecarWithPeers ? [] : before.Sidecars,
             Members =
             [
                 .. initial.Members.Select(member => members.GetValueOrDefault((member.Name, member.Address), member)),

@@ -1,4 +1,5 @@
 using Clustermgr.Admin;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
@@ -114,9 +115,9 @@ internal static partial class RunbookCommand
             session.WriteError($"the commands name no cluster: {loaded.Errors.FirstOrDefault() ?? "choose one"}");
             return entry;
         }
-        if (cluster.Sidecar && await exporter.AskAsync(cluster, ct) is { Members.Length: > 1 } known)
+        if (cluster.Role is LoneSidecar && await exporter.AskAsync(cluster, ct) is { Members.Length: > 1 } known)
         {
-            cluster = cluster with { Members = known.Members, Sidecar = false };
+            cluster = cluster with { Members = known.Members, Role = new CentralExporter() };
         }
         using var view = new ClusterView(cluster, config, session);
         var filler = new RunbookFiller(await view.PollAsync(ct), cluster, "");

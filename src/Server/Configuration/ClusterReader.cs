@@ -24,7 +24,7 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
             Name = name ?? "",
             Members = members,
             Sources = sources,
-            Sidecar = reader.IsSidecar,
+            Role = reader.IsSidecar ? new LoneSidecar() : new CentralExporter(),
             DiscoversPeers = section.Flag("discover_peers") ?? true,
             Secret = secret,
             Tls = tls,
@@ -38,7 +38,7 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
             Canary = CanaryReader.Read(section, context),
             CommandFlags = context.CommandFlags?.Invoke(name ?? "") ?? "",
         };
-        if (!cluster.DiscoversPeers && !cluster.Sidecar)
+        if (!cluster.DiscoversPeers && cluster.Role is not LoneSidecar)
         {
             section.Warning("discover_peers", "has no effect: only a sidecar discovers members");
         }

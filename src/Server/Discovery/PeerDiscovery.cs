@@ -75,8 +75,7 @@ internal sealed class PeerDiscovery(
                     .Append(own)
                     .OrderBy(member => member.Name, StringComparer.Ordinal),
             ],
-            Sidecar = others.IsEmpty,
-            Beside = others.IsEmpty ? null : own.Name,
+            Role = others.IsEmpty ? new LoneSidecar() : new SidecarWithPeers(own.Name),
             UnfoundMembers = _unfound,
             NameClashFix = _nameClashFix,
         };
@@ -91,7 +90,7 @@ internal sealed class PeerDiscovery(
     }
 
     private static ClusterConfig? FindSidecar(ExporterConfig config) =>
-        config.Clusters.FirstOrDefault(cluster => cluster is { Sidecar: true, DiscoversPeers: true });
+        config.Clusters.FirstOrDefault(cluster => cluster is { Role: LoneSidecar, DiscoversPeers: true });
 
     private ImmutableArray<FoundPeer> GetKnown(MemberConfig own) => _found?.Own == $"{own.Url}" ? _found.Others : [];
 
@@ -226,7 +225,7 @@ internal sealed class PeerDiscovery(
         if (
             OwnUrl is null
             || FindSidecar(_config!) is not { Members: [var own] } cluster
-            || registry.Find(cluster.Name) is not { Cluster.Beside: not null } poller
+            || registry.Find(cluster.Name) is not { Cluster.Role: SidecarWithPeers } poller
         )
         {
             return;

@@ -109,7 +109,7 @@ public sealed class ConditionsTests
     [Fact]
     public void SidecarReportsClusterBlindOnlyIfItsMemberIsTheOnlyVoter()
     {
-        var beside = Of(Rules with { Sidecar = true }, "a");
+        var beside = Of(Rules with { Role = new LoneSidecar() }, "a");
 
         Assert.Equal(ConditionState.Unknown, GetState(beside.Fails(0, Outcome.Refused), "cluster_blind"));
         Assert.Equal(
@@ -121,7 +121,7 @@ public sealed class ConditionsTests
     [Fact]
     public void FollowerSidecarNeedsAQuorumReadToConfirmALeader()
     {
-        var beside = Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1));
+        var beside = Of(Rules with { Role = new LoneSidecar() }, "b").Says(0, Follower(2, 5, 1));
 
         Assert.Equal(ConditionState.Unknown, GetState(beside, "no_leader"));
         Assert.Equal(ConditionState.No, GetState(beside.ApplyQuorum(true), "no_leader"));
@@ -317,7 +317,7 @@ public sealed class ConditionsTests
     [InlineData(0, $"no_leader: b knows no leader. {Lost}", "member_isolated: b responds but reports no leader.")]
     [InlineData(1)]
     public void FollowerSidecarReportsOnlyTheViewOfItsOwnMember(int leader, params string[] expected) =>
-        AssertHolds(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, (ulong)leader)), expected);
+        AssertHolds(Of(Rules with { Role = new LoneSidecar() }, "b").Says(0, Follower(2, 5, (ulong)leader)), expected);
 
     [Fact]
     public void FollowerWithoutALeaderIsIsolatedWhileAnotherMemberLeads() =>

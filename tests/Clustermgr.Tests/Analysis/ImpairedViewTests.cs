@@ -23,7 +23,7 @@ public sealed class ImpairedViewTests
         var snapshot = Healthy().Fails(own == "a" ? 1 : 0, Outcome.Timeout, at: 10);
         snapshot = (third == Outcome.Ok ? snapshot : snapshot.Fails(2, third, at: 10)) with
         {
-            Settings = Rules with { Beside = own },
+            Settings = Rules with { Role = new SidecarWithPeers(own) },
             LinearizableReadUp = true,
             LinearizableReadAt = Start.AddSeconds(readAt),
         };

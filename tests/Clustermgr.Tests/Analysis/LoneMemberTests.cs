@@ -17,7 +17,7 @@ public sealed class LoneMemberTests
     {
         var reading = Follower(1, 5, 0).WithSpace(new IdcReading { Idc = "z0", Available = 3 });
         reading = reading with { Blobnodes = reading.Blobnodes! with { Writable = writable } };
-        var first = Of(Rules with { Sidecar = true }, "a").Says(0, reading);
+        var first = Of(Rules with { Role = new LoneSidecar() }, "a").Says(0, reading);
 
         var analysis = new ClusterTracker(ClusterMemory.None).Advance(
             ClusterAnalysis.FromSnapshot(first),

@@ -51,7 +51,7 @@ public sealed class MemberIdentityTests
     public void SidecarDetectsAForwardedResponseByTheChangedNodeId()
     {
         var body = Leader(1, 5, [1, 2, 3]) with { LeaderHost = "10.0.0.1:9998" };
-        var sidecar = Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1)).Says(0, body);
+        var sidecar = Of(Rules with { Role = new LoneSidecar() }, "b").Says(0, Follower(2, 5, 1)).Says(0, body);
         Assert.Equal(Outcome.Forwarded, sidecar.Members[0].Outcome);
         Assert.Equal("answered with the body of 10.0.0.1:9998 (node_id 1)", sidecar.Members[0].Detail);
     }

@@ -131,7 +131,7 @@ public sealed class PagerTests
         bool isCutOff
     )
     {
-        var snapshot = Of(Rules with { Beside = "c" }, "a", "b", "c", "d")
+        var snapshot = Of(Rules with { Role = new SidecarWithPeers("c") }, "a", "b", "c", "d")
             .Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(3), Peer(4, learner: isLearner)]))
             .Says(1, Follower(2, 5, 1))
             .Says(3, Follower(4, 5, 1));
@@ -155,7 +155,7 @@ public sealed class PagerTests
     [InlineData("some_clients_fail", "proxies of z1", "another:9500", true)]
     public void OnlyAPeerThatLooksAtTheSameThingOverrules(string page, string subject, string access, bool counts)
     {
-        var snapshot = Of(Rules with { Beside = "c" }, "a", "b", "c") with
+        var snapshot = Of(Rules with { Role = new SidecarWithPeers("c") }, "a", "b", "c") with
         {
             Access = new([new(new("http://127.0.0.1:9500"), IsCanary: false)]),
             Sidecars = CreatePeers([new(page, subject, "", "")], access),
@@ -168,7 +168,7 @@ public sealed class PagerTests
     {
         var restored = new Page(key, Start, TimeSpan.FromMinutes(1), "", "", []);
         var memory = new ClusterMemory { Paging = isRestored ? new([restored], []) : PageList.None };
-        var snapshot = Healthy() with { Settings = Rules with { Beside = "c" } };
+        var snapshot = Healthy() with { Settings = Rules with { Role = new SidecarWithPeers("c") } };
         var (now, last) = (0, "");
         List<string> changes = [];
         var tracker = new ClusterTracker(memory);

@@ -257,7 +257,9 @@ public sealed class QuorumTests
     [Fact]
     public void FollowerSidecarWithoutPeersKnowsNeitherVotersNorQuorum()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(Of(Rules with { Sidecar = true }, "b").Says(0, Follower(2, 5, 1)));
+        var analysis = ClusterAnalysis.FromSnapshot(
+            Of(Rules with { Role = new LoneSidecar() }, "b").Says(0, Follower(2, 5, 1))
+        );
         Assert.Equal(
             (null, null, null, null),
             (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin)
@@ -270,7 +272,7 @@ public sealed class QuorumTests
     public void LeaderSidecarKnowsVotersAndRestartSafetyButNotTheQuorumMargin()
     {
         var analysis = ClusterAnalysis.FromSnapshot(
-            Of(Rules with { Sidecar = true }, "a").Says(0, Leader(1, 5, [1, 2, 3]))
+            Of(Rules with { Role = new LoneSidecar() }, "a").Says(0, Leader(1, 5, [1, 2, 3]))
         );
         Assert.Equal((3, 2, null), (analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
         Assert.Equal(true, analysis.Raft.SafeToRestart[0]);

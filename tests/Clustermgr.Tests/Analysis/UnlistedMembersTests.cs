@@ -28,7 +28,7 @@ public sealed class UnlistedMembersTests
                 "the leader a:9998",
                 false
             ),
-            ["a sidecar"] = (Of(Rules with { Sidecar = true }, "a").Says(0, LeaderOfThree), "", false),
+            ["a sidecar"] = (Of(Rules with { Role = new LoneSidecar() }, "a").Says(0, LeaderOfThree), "", false),
         };
 
     public static TheoryData<string> Situations => [.. Rows.Keys];

@@ -22,7 +22,7 @@ public sealed class MemberSourceTests
     {
         var source = new UrlSource([new("dns+http://cm:9998", "--clustermgr.url", ByFlag: true)], "node-7");
         var cluster = source.Load(new Dictionary<string, string>()).Config!.Clusters.Single();
-        Assert.False(cluster.Sidecar);
+        Assert.False(cluster.Role is LoneSidecar);
         Assert.Equal("dns+http://cm:9998", $"{cluster.Sources.Single()}");
 
         var named = source with { Settings = new() { ["member"] = new("a", "--clustermgr.member", ByFlag: true) } };

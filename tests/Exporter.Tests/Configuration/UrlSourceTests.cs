@@ -27,7 +27,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     public void SingleUrlConfiguresASidecarAndLoopbackUsesTheHostname(string url, string member)
     {
         var cluster = Cluster($"--clustermgr.url={url}");
-        Assert.True(cluster.Sidecar);
+        Assert.True(cluster.Role is LoneSidecar);
         Assert.Equal("clustermgr", cluster.Name);
         Assert.Equal(member, Assert.Single(cluster.Members).Name);
         Assert.Equal(new Uri(url), cluster.Members[0].Url);
@@ -75,7 +75,7 @@ public sealed class UrlSourceTests(ConfigFolder folder) : IClassFixture<ConfigFo
     public void SeveralUrlsFormOneClusterWithMembersNamedByAddress()
     {
         var cluster = Cluster("--clustermgr.url=http://127.0.0.1:9998", "--clustermgr.url=http://127.0.0.1:9999");
-        Assert.False(cluster.Sidecar);
+        Assert.False(cluster.Role is LoneSidecar);
         Assert.Equal(["127.0.0.1:9998", "127.0.0.1:9999"], cluster.Members.Select(member => member.Name));
     }
 

@@ -48,7 +48,7 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
         Assert.Equal(443, config.Clusters[0].Members[1].Url.Port);
         Assert.Equal("CM-1.example:9998", Assert.Single(config.Clusters[1].Members).Name);
         Assert.Equal([new("balance", false), new("disk_repair", true)], config.Clusters[0].Tasks);
-        Assert.All(config.Clusters, cluster => Assert.False(cluster.Sidecar));
+        Assert.All(config.Clusters, cluster => Assert.False(cluster.Role is LoneSidecar));
         Assert.All(config.Clusters, cluster => Assert.Null(cluster.Secret));
         Assert.All(config.Clusters, cluster => Assert.Null(cluster.Tls));
     }
@@ -60,7 +60,7 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
     public void BesideKeyConfiguresASidecarForOneMember(string beside, string name)
     {
         var cluster = Assert.Single(Valid($"clusters: [{{ name: a, beside: {beside} }}]").Clusters);
-        Assert.True(cluster.Sidecar);
+        Assert.True(cluster.Role is LoneSidecar);
         Assert.Equal(
             name.Replace("MACHINE", Environment.MachineName, StringComparison.Ordinal),
             Assert.Single(cluster.Members).Name

@@ -347,7 +347,7 @@ public sealed class PeerDiscoveryTests : IDisposable
         {
             Name = "prod",
             Members = [new(name ?? $"cm-{beside}:9998", new($"http://10.0.0.{beside}:9998"))],
-            Sidecar = true,
+            Role = new LoneSidecar(),
             DiscoversPeers = discovers,
         };
         var config = new ActiveConfig(

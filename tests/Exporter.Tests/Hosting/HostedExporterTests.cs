@@ -132,7 +132,7 @@ public sealed class HostedExporterTests
         {
             options.Members.Add($"http://10.0.0.{i}:9998");
         }
-        Assert.Equal(sidecar, options.Load().Config!.Clusters.Single().Sidecar);
+        Assert.Equal(sidecar, options.Load().Config!.Clusters.Single().Role is LoneSidecar);
     }
 
     [Fact]

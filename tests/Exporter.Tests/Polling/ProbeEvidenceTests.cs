@@ -176,7 +176,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         var own = Analysis.Snapshot with
         {
             Members = [Analysis.Snapshot.Members[0]],
-            Settings = Analysis.Snapshot.Settings with { Sidecar = true },
+            Settings = Analysis.Snapshot.Settings with { Role = new LoneSidecar() },
         };
         var times = new SampleTimes();
         var evaluator = new ClusterRuleEvaluator(

@@ -91,7 +91,7 @@ public sealed class ClusterVerdictTests
     [Fact]
     public void SidecarVerdictStatesThatTheOtherMembersAreUnknown()
     {
-        var sidecar = Of(ClustermgrExporter.Tests.Support.Cluster.Rules with { Sidecar = true }, "a")
+        var sidecar = Of(ClustermgrExporter.Tests.Support.Cluster.Rules with { Role = new LoneSidecar() }, "a")
             .Says(0, Follower(1, 5, 2));
         Assert.Equal(
             (VerdictKind.Healthy, "nothing wrong at the 1 member polled; the others are unknown"),

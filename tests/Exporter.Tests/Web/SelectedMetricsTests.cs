@@ -73,7 +73,10 @@ public sealed class SelectedMetricsTests
         var cluster = PollingFixture.Cluster("prod", "abc");
         var polled = new PollingFixture
         {
-            Config = new ExporterConfig { Clusters = [cluster with { Beside = cluster.Members[1].Name }] },
+            Config = new ExporterConfig
+            {
+                Clusters = [cluster with { Role = new SidecarWithPeers(cluster.Members[1].Name) }],
+            },
         };
         await using var site = await StatusSite.StartAsync(polled);
         Assert.EndsWith("\nprobe_success 1\n", await site.TextAsync("/probe?cluster=prod"), StringComparison.Ordinal);

@@ -42,7 +42,7 @@ internal sealed class PollingFixture
             [
                 .. members.Select(member => new MemberConfig($"{member}:9998", new Uri($"http://{member}:9998"))),
             ],
-            Sidecar = sidecar,
+            Role = sidecar ? new LoneSidecar() : new CentralExporter(),
         };
 
     public PollingFixture Start()

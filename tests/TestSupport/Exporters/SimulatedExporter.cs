@@ -49,7 +49,7 @@ internal sealed class SimulatedExporter
 
     public AlertingTelemetry Alerting { get; } = new();
 
-    public bool IsSidecar => _original.Clusters.Any(cluster => cluster.Sidecar);
+    public bool IsSidecar => _original.Clusters.Any(cluster => cluster.Role is LoneSidecar);
 
     /// <summary>Whether the last configuration reload succeeded.</summary>
     public bool ConfigLoaded { get; set; } = true;

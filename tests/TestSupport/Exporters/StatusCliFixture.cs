@@ -67,7 +67,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
                     .Members.Where(member => only.Length == 0 || only.Contains((int)member.Id))
                     .Select(member => new MemberConfig(member.HttpHost, new Uri($"http://{member.HttpHost}"))),
             ],
-            Sidecar = only.Length == 1,
+            Role = only.Length == 1 ? new LoneSidecar() : new CentralExporter(),
         };
 
     /// <summary>Runs status for one cluster and returns its output and exit code.</summary>

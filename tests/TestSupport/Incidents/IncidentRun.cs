@@ -254,7 +254,7 @@ internal sealed class IncidentRun : IDisposable
                     {
                         Name = name,
                         Members = [.. members],
-                        Sidecar = sidecar,
+                        Role = sidecar ? new LoneSidecar() : new CentralExporter(),
                         Tasks = incident.Tasks,
                         Access =
                         [

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Hosts;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Canary;
 using Clustermgr.Sources.Services;
@@ -197,7 +198,7 @@ internal static class ClientAnswers
             return null;
         }
         var isQuorumLost =
-            snapshot is { LinearizableReadUp: false, Settings.Sidecar: false } // a leader may outlive its quorum
+            snapshot is { LinearizableReadUp: false, Settings.Role: not LoneSidecar } // a leader may outlive its quorum
             || known.Exists(member => member.Second!.IsPending);
         if (refused.Count == 0)
         {

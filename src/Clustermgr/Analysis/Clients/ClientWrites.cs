@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Members;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
@@ -77,12 +78,11 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
                 : null,
             // Proxies keep their volumes until the member reports no space. A sidecar skips this case, because the
             // other members may have a leader.
-            _ when member.Raft == RaftStanding.Leaderless && !analysis.Snapshot.Settings.Sidecar => Cannot(
-                WriteObstacle.NoQuorum
-            ) with
-            {
-                IsPending = space is { Writable: > 0 },
-            },
+            _ when member.Raft == RaftStanding.Leaderless && analysis.Snapshot.Settings.Role is not LoneSidecar =>
+                Cannot(WriteObstacle.NoQuorum) with
+                {
+                    IsPending = space is { Writable: > 0 },
+                },
             { Writable: 0 } when !hasDisks && space.Idcs.Any(idc => idc.Readonly > 0) => Cannot(
                 WriteObstacle.ReadOnlyDisks
             ),

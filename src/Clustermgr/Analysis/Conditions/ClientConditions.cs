@@ -12,7 +12,7 @@ internal static class ClientConditions
     /// member.</summary>
     /// <param name="lacksOnlyIdle"><see cref="ConditionAnalysis.LacksOnlyIdleVolumes"/></param>
     public static IEnumerable<Condition> FindRejections(ClientAnalysis analysis, bool lacksOnlyIdle) =>
-        analysis.Snapshot.Settings.Sidecar
+        analysis.Snapshot.Settings.Role is LoneSidecar
             ? analysis
                 .Snapshot.Members.Zip(analysis.WritesByMember)
                 .SelectMany(pair =>

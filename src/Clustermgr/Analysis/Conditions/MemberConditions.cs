@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 
@@ -17,7 +18,7 @@ internal static class MemberConditions
             .. FindSidecarsDown(whole.Snapshot),
             // An explicit No overrides another sidecar that saw this member hung and can no longer reach it.
             .. snapshot
-                .Members.Where(member => snapshot.Settings.Sidecar && member.Up)
+                .Members.Where(member => snapshot.Settings.Role is LoneSidecar && member.Up)
                 .Select(member => ConditionKind.MemberHangs.No.ForMember(member.Name)),
             .. FindMembers(
                 ConditionKind.MemberForwarding,
@@ -40,7 +41,7 @@ internal static class MemberConditions
                 // A sidecar does not know whether the other members have a leader: the alerting rule checks that.
                 member =>
                     member is { Up: true, Reading.Raft.Leader: 0 }
-                    && (snapshot.Settings.Sidecar || leader is { Up: true }),
+                    && (snapshot.Settings.Role is LoneSidecar || leader is { Up: true }),
                 member =>
                     leader is null
                         ? [$"{member.Name} responds but reports no leader."]
@@ -71,7 +72,7 @@ internal static class MemberConditions
             .. FindMembers(
                 ConditionKind.MemberDiffers,
                 member =>
-                    leader is { Up: true } || snapshot.Settings.Sidecar
+                    leader is { Up: true } || snapshot.Settings.Role is LoneSidecar
                         ? LeaderEligibility.CountsOtherVolumes(snapshot, leader, member)
                         : null,
                 member =>
@@ -158,7 +159,10 @@ internal static class MemberConditions
 
         bool IsAway(ulong peer) =>
             analysis.IsAway(peer)
-            || (snapshot.Settings.Sidecar && Leadership.FindMember(snapshot, peer)?.Reading?.Raft.Leader == 0);
+            || (
+                snapshot.Settings.Role is LoneSidecar
+                && Leadership.FindMember(snapshot, peer)?.Reading?.Raft.Leader == 0
+            );
     }
 
     /// <summary>A member that forwards requests or rejects the secret is not down. A retired member is
@@ -234,7 +238,7 @@ internal static class MemberConditions
     /// <summary>A sidecar that is down together with its member is part of that member's fault.</summary>
     private static IEnumerable<Condition> FindSidecarsDown(ClusterSnapshot snapshot) =>
         ConditionKind.SidecarDown.DecideEach(
-            isKnown: snapshot.Settings.Beside is null || !snapshot.Sidecars.IsEmpty,
+            isKnown: snapshot.Settings.Role is not SidecarWithPeers || !snapshot.Sidecars.IsEmpty,
             from sidecar in snapshot.Sidecars
             where sidecar.IsDown && snapshot.Members.Any(member => member.Name == sidecar.Member && member.Up)
             select new Finding(

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
@@ -31,7 +32,7 @@ internal static class QuorumConditions
 
     private static Condition FindBlind(ClusterSnapshot snapshot) =>
         ConditionKind.ClusterBlind.Decide(
-            snapshot is { AreAllMembersDown: true, Settings.Sidecar: true, LastVoters: not { Voters.Length: 1 } }
+            snapshot is { AreAllMembersDown: true, Settings.Role: LoneSidecar, LastVoters: not { Voters.Length: 1 } }
                 ? null
                 : snapshot.AreAllMembersDown,
             () =>
@@ -56,7 +57,7 @@ internal static class QuorumConditions
             member.Outcome == Outcome.Auth && snapshot.At - member.Since >= NewLeaderRespondsWithin
         );
         var majority = Leadership.MajorityOf(voters);
-        if (!snapshot.Settings.Sidecar && following < majority)
+        if (snapshot.Settings.Role is not LoneSidecar && following < majority)
         {
             return ConditionKind.QuorumLost.Yes([
                 $"{(following == 0 ? "None" : $"Only {following}")} of {voters} voters "
@@ -79,7 +80,7 @@ internal static class QuorumConditions
         }
 
         // If the exporter started while there was no leader, the list of voters is unknown.
-        return snapshot.Settings.Sidecar || following is null || snapshot.LastVoters is null
+        return snapshot.Settings.Role is LoneSidecar || following is null || snapshot.LastVoters is null
             ? ConditionKind.QuorumLost.Unknown
             : ConditionKind.QuorumLost.No;
     }
@@ -91,7 +92,7 @@ internal static class QuorumConditions
             _ when analysis.Leader is { Up: true } || isQuorumLost => false,
             { ReportedLeader: null or 0 } => true,
             // The leader that the sidecar's member reports may be dead; only a quorum read proves otherwise.
-            { Snapshot: { Settings.Sidecar: true, LinearizableReadUp: var isUp } } => isUp is true ? false : null,
+            { Snapshot: { Settings.Role: LoneSidecar, LinearizableReadUp: var isUp } } => isUp is true ? false : null,
             _ when Leadership.FindMember(analysis.Snapshot, analysis.ReportedLeader.Value) is not null => true,
             // The members report a leader that this exporter does not poll, and that may be healthy.
             _ => CountVoters(analysis).Following is not null
@@ -170,7 +171,7 @@ internal static class QuorumConditions
             .GroupBy(member => member.Reading!.Raft.Term)
             .FirstOrDefault(term => term.Select(member => member.NodeId).Distinct().Count() > 1);
         return ConditionKind.TwoLeadersInOneTerm.Decide(
-            snapshot.Settings.Sidecar || snapshot.AreAllMembersDown ? null : rivals is not null,
+            snapshot.Settings.Role is LoneSidecar || snapshot.AreAllMembersDown ? null : rivals is not null,
             () =>
                 [
                     $"{string.Join(" and ", rivals!.Select(member => member.Name))} lead in term {rivals!.Key}.",
@@ -200,7 +201,7 @@ internal static class QuorumConditions
         if (snapshot.Settings.UnfoundMembers is not "" and var unfound)
         {
             return ConditionKind.VoterMismatch.Yes(
-                $"The sidecar of {snapshot.Settings.Beside ?? snapshot.Members[0].Name} cannot reach {unfound} "
+                $"The sidecar of {snapshot.OwnMember ?? snapshot.Members[0].Name} cannot reach {unfound} "
                     + "on its own member's port, so its view is incomplete.",
                 "Open that port, list all members, or set discover_peers: false."
             );
@@ -217,7 +218,7 @@ internal static class QuorumConditions
                 "Without all voters the quorum cannot be evaluated."
             );
         }
-        if (snapshot.Settings.Sidecar || snapshot.LastVoters is not { } list || snapshot.AreAllMembersDown)
+        if (snapshot.Settings.Role is LoneSidecar || snapshot.LastVoters is not { } list || snapshot.AreAllMembersDown)
         {
             return ConditionKind.VoterMismatch.Unknown;
         }

@@ -3,6 +3,7 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 
@@ -257,7 +258,7 @@ internal static class MemberCauses
 
     /// <summary>Whether this is a sidecar that sees only its own member, and that member has no leader.</summary>
     private static bool IsAlone(ConditionAnalysis analysis) =>
-        analysis.Snapshot.Settings.Sidecar && analysis.Holds(ConditionKind.NoLeader);
+        analysis.Snapshot.Settings.Role is LoneSidecar && analysis.Holds(ConditionKind.NoLeader);
 
     /// <summary>A member that responds but has lost the leader may be partitioned, and does not count.</summary>
     private static bool CanElect(MemberAnalysis analysis) =>

@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 
@@ -31,7 +32,7 @@ public sealed record MemberAnalysis(
     public ulong? ReportedLeader => View.ReportedLeader;
 
     /// <summary>The number of leaders that members report; over 1 is a raft fault. Null in a sidecar.</summary>
-    public int? Leaders => Snapshot.Settings.Sidecar ? null : Leadership.FindNamedLeaders(Snapshot)?.Count;
+    public int? Leaders => Snapshot.Settings.Role is LoneSidecar ? null : Leadership.FindNamedLeaders(Snapshot)?.Count;
 
     public int? MemberCount => VoterList?.Voters.Length + VoterList?.Learners.Length;
 
@@ -54,7 +55,7 @@ public sealed record MemberAnalysis(
         var peers = PeerView.FromLeader(view, members);
 
         // A sidecar ignores a remembered voter list: a leader that it does not poll may have changed it.
-        var voters = snapshot.Settings.Sidecar && peers.IsEmpty ? null : snapshot.LastVoters;
+        var voters = snapshot.Settings.Role is LoneSidecar && peers.IsEmpty ? null : snapshot.LastVoters;
         return new(
             view,
             members,
@@ -109,7 +110,7 @@ public sealed record MemberAnalysis(
     /// <summary>The leader's address, if the leader is certainly not among the configured members; otherwise null.
     /// Always null in a sidecar, which is configured with only one member.</summary>
     public string? FindUnlistedLeader() =>
-        this is { Leader: null, ReportedLeader: { } named and not 0, Snapshot.Settings.Sidecar: false }
+        this is { Leader: null, ReportedLeader: { } named and not 0, Snapshot.Settings.Role: not LoneSidecar }
         && Snapshot.Members.All(member =>
             member.Outcome == Outcome.OtherCluster || (member.NodeId is { } node && node != named)
         )

@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 
@@ -69,7 +70,7 @@ public static class QuorumRules
     {
         var snapshot = analysis.Snapshot;
         if (
-            snapshot is not { Settings.Beside: { } own, LinearizableReadUp: true }
+            snapshot is not { Settings.Role: SidecarWithPeers(var own), LinearizableReadUp: true }
             || snapshot.Members.FirstOrDefault(member => member.Name == own)
                 is not { Up: true, Reading.Raft: { Leader: not 0 } raft }
         )
@@ -112,7 +113,7 @@ public static class QuorumRules
         }
         if (leader is null)
         {
-            return snapshot.Settings.Sidecar || snapshot.LastVoters is null ? null : false;
+            return snapshot.Settings.Role is LoneSidecar || snapshot.LastVoters is null ? null : false;
         }
         if (!leader.Up)
         {
@@ -140,7 +141,7 @@ public static class QuorumRules
         var rest = peers.Where(peer => peer.IsVoter && peer.Row.Id != nodeId).ToList();
         var majority = Leadership.MajorityOf(peers.Count(peer => peer.IsVoter));
         var (sure, possible) = CountHealthy(snapshot, rest);
-        if (!snapshot.Settings.Sidecar)
+        if (snapshot.Settings.Role is not LoneSidecar)
         {
             // The leader reports a crashed voter as active for 25 s, so count only voters that respond themselves.
             var answering = rest.Count(peer => peer is { IsHealthy: true, Member: not null });

@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 
@@ -11,7 +12,7 @@ public static class UnlistedMembers
     public static ImmutableArray<string> Find(ClusterSnapshot snapshot)
     {
         var members = snapshot.Members;
-        if (snapshot.Settings is not { Sidecar: false, Beside: null } || members.Any(member => member.NodeId is null))
+        if (snapshot.Settings.Role is not CentralExporter || members.Any(member => member.NodeId is null))
         {
             return [];
         }

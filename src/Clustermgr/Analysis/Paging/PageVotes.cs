@@ -52,7 +52,7 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
     {
         var snapshot = analysis.Snapshot;
         var broken = current.FindAll(key => key.Kind == PageKind.DiskBroken);
-        return snapshot.Settings.Beside is null || snapshot.Disks.FailedAt.IsEmpty
+        return snapshot.Settings.Role is not SidecarWithPeers || snapshot.Disks.FailedAt.IsEmpty
             ? []
             : snapshot
                 .Disks.Disks.Select(record => record.Disk)

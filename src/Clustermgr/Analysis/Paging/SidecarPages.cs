@@ -47,7 +47,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// </summary>
     internal string NameOwnHost(string text)
     {
-        var own = snapshot.Settings.Sidecar ? snapshot.Members[0].Name : snapshot.Settings.Beside;
+        var own = snapshot.OwnMember;
         foreach (var access in snapshot.Access.All.Where(access => own is not null && access.Url.IsLoopback))
         {
             var host = own![..(own!.LastIndexOf(':') is > 0 and var port ? port : own.Length)];
@@ -68,7 +68,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         {
             var key when HasLostCounters(key) => false,
             _ when !snapshot.IsCutOff => true,
-            { Kind: PageKind.MemberFault, Subject: var member } => member == snapshot.Settings.Beside,
+            { Kind: PageKind.MemberFault, Subject: var member } => member == snapshot.OwnMember,
             { Kind: PageKind.QuorumDown } or { IsInferredFromMembers: true } => true,
             _ => Measured.Contains(fault.Trigger),
         };
@@ -77,7 +77,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// sidecars may see it recover.</summary>
     internal bool HasLostCounters(PageKey key) =>
         key.Kind == PageKind.DiskHung
-        && snapshot.Settings.Beside is not null
+        && snapshot.Settings.Role is SidecarWithPeers
         && snapshot.DiskIo.ByHost.TryGetValue(key.Host, out var disks)
         && disks.Any(io =>
             io.ReadFailure is not null
@@ -89,7 +89,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// it is cut off. Meanwhile, failing requests must not page under their names.</summary>
     internal PageCandidate DoubtOtherMember(PageCandidate fault) =>
         fault.Key.Kind == PageKind.MemberFault
-        && snapshot is { ReachesMajority: false, Settings.Beside: { } own }
+        && snapshot is { ReachesMajority: false, Settings.Role: SidecarWithPeers(var own) }
         && fault.Key.Subject != own
             ? fault.Waiting(snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader))
             : fault;
@@ -101,7 +101,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         if (
             fault.Key.Kind != PageKind.QuorumDown
             || snapshot.ReachesMajority
-            || snapshot.Settings.Beside is not { } own
+            || snapshot.Settings.Role is not SidecarWithPeers(var own)
         )
         {
             return fault;
@@ -139,7 +139,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// <summary>A sidecar that knows no other member must assume the worst, until another one overrules it.</summary>
     private IEnumerable<PageCandidate> FindBlindness()
     {
-        if (snapshot is not { AreAllMembersDown: true, Settings.Sidecar: true, Members: [var own] })
+        if (snapshot is not { AreAllMembersDown: true, Settings.Role: LoneSidecar, Members: [var own] })
         {
             yield break;
         }
@@ -162,7 +162,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// lost quorum. If the other hosts are really down, this page is a duplicate.</summary>
     private IEnumerable<PageCandidate> FindIsolatedMember() =>
         from member in snapshot.Members
-        where snapshot.Settings.Sidecar || (!snapshot.ReachesMajority && member.Name == snapshot.Settings.Beside)
+        where snapshot.Settings.Role is LoneSidecar || (!snapshot.ReachesMajority && member.Name == snapshot.OwnMember)
         where member is { Up: true, Reading: { Raft.Leader: 0, Blobnodes.Writable: 0 } }
         select new PageCandidate(
             new(PageKind.MemberFault, member.Name),

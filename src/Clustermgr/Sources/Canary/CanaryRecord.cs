@@ -62,7 +62,8 @@ public static class CanaryUpdates
     {
         // Failures count only if the exporter reaches the cluster. A sidecar whose member is down cannot know whether
         // there is a quorum, so it ignores even error responses.
-        var isReached = (attempt.IsAnswered && !before.Settings.Sidecar) || before.Members.Any(member => member.Up);
+        var isReached =
+            (attempt.IsAnswered && before.Settings.Role is not LoneSidecar) || before.Members.Any(member => member.Up);
         return (before with { At = attempt.At }).UpdateCanary(
             access,
             canary =>

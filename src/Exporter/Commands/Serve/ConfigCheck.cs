@@ -121,7 +121,7 @@ internal static class ConfigCheck
                 ", ",
                 cluster.Members.Select(member => member.Name).Concat(cluster.Sources.Select(name => $"{name}"))
             ),
-            cluster.Sidecar ? "sidecar" : "",
+            cluster.Role is LoneSidecar ? "sidecar" : "",
             access.Length == 0 ? "" : $"access {string.Join(", ", access)}",
             cluster.Secret is null ? "" : "with a secret",
             cluster.Tls switch

@@ -62,7 +62,10 @@ internal static class ClusterChecks
             );
         }
         var unlisted = UnlistedMembers.Find(snapshot);
-        if ((snapshot.Settings.Sidecar || !unlisted.IsEmpty) && FindLoopback(snapshot, GetNamed(snapshot)) is { } local)
+        if (
+            (snapshot.Settings.Role is LoneSidecar || !unlisted.IsEmpty)
+            && FindLoopback(snapshot, GetNamed(snapshot)) is { } local
+        )
         {
             return Check.Fail(
                 Link,
@@ -70,7 +73,7 @@ internal static class ClusterChecks
                 "run the exporter on that host, or name every member with its port: init HOST:9998 HOST:9999 HOST:10000"
             );
         }
-        if (snapshot.Settings.Sidecar)
+        if (snapshot.Settings.Role is LoneSidecar)
         {
             return Check.Fail(
                 Link,

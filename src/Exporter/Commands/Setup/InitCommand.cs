@@ -3,6 +3,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Collection;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -98,7 +99,7 @@ internal static class InitCommand
                     var snapshot = report.Analysis.Snapshot;
                     if (
                         report.Analysis.Raft.Leader is null
-                        || snapshot.Settings.Sidecar
+                        || snapshot.Settings.Role is LoneSidecar
                         || !UnlistedMembers.Find(snapshot).IsEmpty
                         || snapshot.Members.Any(member => member.Outcome == Outcome.OtherCluster)
                     )
@@ -107,11 +108,12 @@ internal static class InitCommand
                         return ExitCodes.Failed;
                     }
                     var cluster = loaded.Config!.Clusters[0];
-                    var members = cluster.Sidecar
-                        ? snapshot
-                            .Members.Select(member => $"{cluster.Members[0].Url.Scheme}://{member.Address}")
-                            .Order(StringComparer.Ordinal)
-                        : source.Urls.Select(url => url.Text);
+                    var members =
+                        cluster.Role is LoneSidecar
+                            ? snapshot
+                                .Members.Select(member => $"{cluster.Members[0].Url.Scheme}://{member.Address}")
+                                .Order(StringComparer.Ordinal)
+                            : source.Urls.Select(url => url.Text);
                     var setup = new SetupFiles(directory, cluster, [.. members], services, values.IsSet(helm));
                     return File.Exists(setup.ConfigPath)
                         ? AdviseAddition(setup, values.Environment, session)
@@ -126,7 +128,7 @@ internal static class InitCommand
     private static ImmutableArray<FlagValue> GuessPorts(ClusterAnalysis analysis, Uri given)
     {
         if (
-            !analysis.Snapshot.Settings.Sidecar
+            analysis.Snapshot.Settings.Role is not LoneSidecar
             || analysis.Raft.Leader is not { Reading.Raft: var raft } leader
             || raft.Peers.DistinctBy(PeerLocator.GetHost).Count() != 1
         )

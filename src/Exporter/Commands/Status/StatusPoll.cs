@@ -89,12 +89,12 @@ internal sealed class StatusPoll(
         // The deadline allows one timeout for the parallel /stat requests, one per member for a read that fails over
         // through all members, and one spare.
         using var deadline = new CancellationTokenSource(
-            config.Timeout * (cluster.Sidecar ? PollsToFindAll : cluster.Members.Length + 2),
+            config.Timeout * (cluster.Role is LoneSidecar ? PollsToFindAll : cluster.Members.Length + 2),
             time
         );
         using var caller = ct.Register(deadline.Cancel);
         // Only a sidecar discovers peers. A configuration with a single member describes a one-member cluster.
-        await RunGuardedAsync(cluster.Sidecar ? view.RefreshAsync : view.PollAsync, deadline.Token, ct);
+        await RunGuardedAsync(cluster.Role is LoneSidecar ? view.RefreshAsync : view.PollAsync, deadline.Token, ct);
         var collector = view.Collector;
         // Restore the repair progress of the previous --watch round: a rate needs several polls.
         var progress = _progress.GetValueOrDefault(cluster.Name, ImmutableDictionary<ulong, DiskProgress>.Empty);

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Status.Verdicts;
@@ -22,7 +23,7 @@ internal static class OneOffCheck
         var wall = analysis.Snapshot.WallClockAt;
         // A sidecar gets no earlier sample: with only one member polled, that evaluation would raise alerts without
         // their cause.
-        if (!analysis.Snapshot.Settings.Sidecar)
+        if (analysis.Snapshot.Settings.Role is not LoneSidecar)
         {
             evaluator.Evaluate(analysis, times.Add(0, rules.MaxLookbackSeconds), wall.AddSeconds(-AssumedSeconds));
         }

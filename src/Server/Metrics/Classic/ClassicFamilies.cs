@@ -1,4 +1,5 @@
 using Clustermgr.Analysis;
+using Clustermgr.Configuration;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Status.Documents;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
@@ -46,7 +47,7 @@ internal static class ClassicFamilies
                 + "series across sidecars, to find members that disagree. Absent unless the exporter is a sidecar.",
             analysis =>
                 analysis.Snapshot.Members.Where(member =>
-                    analysis.Snapshot.Settings.Sidecar && member is { Up: true, Reading.Raft.Leader: not 0 }
+                    analysis.Snapshot.Settings.Role is LoneSidecar && member is { Up: true, Reading.Raft.Leader: not 0 }
                 ),
             (lines, member) =>
             {

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
@@ -149,6 +150,6 @@ internal static class QuorumFamilies
 
     /// <summary>A sidecar that reaches neither members nor blobnodes has lost its own network.</summary>
     private static bool SeesClients(ClusterSnapshot snapshot) =>
-        !snapshot.Settings.Sidecar
+        snapshot.Settings.Role is not LoneSidecar
         && (!snapshot.IsCutOff || snapshot.Hosts.Reached.Any(place => place.Service == ServiceRecord.Blobnode));
 }

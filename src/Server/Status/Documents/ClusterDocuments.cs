@@ -5,6 +5,7 @@ using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
@@ -25,10 +26,10 @@ internal class ClusterSummary(ClusterStatus status, int maxFindings, string runb
 
     public string Name => Analysis.Snapshot.Cluster;
     public bool PolledOnce => Analysis.Snapshot.PolledOnce;
-    public bool Sidecar => Analysis.Snapshot.Settings.Sidecar;
+    public bool Sidecar => Analysis.Snapshot.Settings.Role is LoneSidecar;
 
     /// <summary>The name of the sidecar's own member; null if the exporter is not a sidecar.</summary>
-    public string? Beside => Sidecar ? Analysis.Snapshot.Members[0].Name : Analysis.Snapshot.Settings.Beside;
+    public string? Beside => Analysis.Snapshot.OwnMember;
 
     /// <summary>The overall health: healthy, findings or unknown. Any alert counts as a finding, even if it stays
     /// pending for days.</summary>

@@ -19,7 +19,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
     public static ClusterVerdict FromStatus(ClusterStatus status)
     {
         var analysis = status.Analysis;
-        var sidecar = analysis.Snapshot.Settings.Sidecar;
+        var sidecar = analysis.Snapshot.Settings.Role is LoneSidecar;
         var alerts = status.Alerts.RemoveAll(alert => alert.IsLongPending(analysis.Snapshot.WallClockAt));
         var worst = analysis.Incidents is [var first, ..] ? first.Headline.WithEnglish(first.InSentence) : null;
         if (FindUnknownReason(status, sidecar, alerts.IsEmpty) is { } reason)

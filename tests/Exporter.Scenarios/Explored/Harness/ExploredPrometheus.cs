@@ -34,7 +34,7 @@ internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock c
                 $"{new Uri($"http://{member.Name}").Host}:19998",
                 config with
                 {
-                    Clusters = [watched with { Members = [member], Sidecar = true }],
+                    Clusters = [watched with { Members = [member], Role = new LoneSidecar() }],
                 },
                 () => new SidecarHandler(cluster, clock, beside),
                 clock

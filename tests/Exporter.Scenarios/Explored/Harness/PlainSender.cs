@@ -37,7 +37,8 @@ internal sealed class PlainSender
             return;
         }
         _observed = snapshot;
-        snapshot = snapshot with { Settings = snapshot.Settings with { Beside = null }, Sidecars = [] };
+        var role = snapshot.Settings.Role is LoneSidecar ? snapshot.Settings.Role : new CentralExporter();
+        snapshot = snapshot with { Settings = snapshot.Settings with { Role = role }, Sidecars = [] };
         _tracker ??= new(_kept);
         _analysis = _analysis is null ? new(snapshot, _kept) : _tracker.Advance(_analysis, snapshot);
     }

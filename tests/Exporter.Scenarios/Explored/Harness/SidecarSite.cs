@@ -307,7 +307,7 @@ internal sealed class SidecarSite : IDisposable
                 new()
                 {
                     Name = "prod",
-                    Sidecar = true,
+                    Role = new LoneSidecar(),
                     Secret = new(secret),
                     Members = [new($"10.0.0.{node}:9998", new($"http://10.0.0.{node}:9998"))],
                     Access =

@@ -128,7 +128,7 @@ public sealed class SidecarGateTests
             gate.Advance(
                 healthy with
                 {
-                    Settings = healthy.Settings with { Beside = "c" },
+                    Settings = healthy.Settings with { Role = new SidecarWithPeers("c") },
                     Sidecars = [new("a", 1, state, Report)],
                     Members =
                     [

@@ -147,7 +147,7 @@ public sealed class LeaderLocatorTests
     public void StatusDoesNotDiscoverMembersOfANonSidecarCluster()
     {
         using var cluster = _fixture.Simulated();
-        var config = StatusCliFixture.Config(cluster, "prod-z0", 2) with { Sidecar = false };
+        var config = StatusCliFixture.Config(cluster, "prod-z0", 2) with { Role = new CentralExporter() };
         var report = Assert.Single(_fixture.Judge(_ => new SimulatorHandler([cluster], _fixture.Clock), config));
         Assert.Single(report.Analysis.Snapshot.Members);
         Assert.Equal(
