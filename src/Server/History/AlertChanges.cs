@@ -41,7 +41,7 @@ internal static class AlertChanges
         ];
 
     private static ClusterChange Create(Page page, bool isBad, Message text) =>
-        new(ClusterChange.Alert, $"{page.Key.Kind}", isBad, text) { Part = page.Key.Subject };
+        new(ClusterChange.Alert, $"{page.Key.Kind}", isBad, text) { Part = page.Key.Subject.Label };
 
     /// <summary>Alerts that are logged only once they fire, because their cause is already logged as an event or
     /// because every election makes them pending. All other alerts are logged as soon as they are pending.</summary>

@@ -133,7 +133,7 @@ public sealed class CompactRulesTests
             }
         );
 
-        Assert.Equal((subject, failing?.AddSeconds(75)), (page?.Key.Subject, page?.Since));
+        Assert.Equal((subject, failing?.AddSeconds(75)), (page?.Key.Subject.Label, page?.Since));
     }
 
     [Fact]

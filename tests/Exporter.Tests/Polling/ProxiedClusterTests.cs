@@ -113,7 +113,7 @@ public sealed class ProxiedClusterTests : SimulatedPolling
 
         Assert.Equal(
             ["10.0.0.3:9998", "10.1.0.1:8889"],
-            Analysis.Paging.Open.Select(page => page.Key.Subject).Order(StringComparer.Ordinal)
+            Analysis.Paging.Open.Select(page => page.Key.Subject.Label).Order(StringComparer.Ordinal)
         );
     }
 

@@ -58,11 +58,11 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
 
     public IEnumerable<PageCandidate> Find()
     {
-        var signs = Signs.FindAll(sign => sign.Key.Subject == PageKey.Measured);
+        var signs = Signs.FindAll(sign => sign.Key.Subject == PageSubject.Requests);
         if (signs.Count == 0 && Clients.IsFailureInferred)
         {
             // A lost quorum, a dead proxy and a dead access service give no sign: they page with their own delays.
-            var assumed = Create(PageTrigger.ClientsCannotWrite, PageKey.Inferred, ConditionKind.ClientsCannotWrite);
+            var assumed = Create(PageTrigger.ClientsCannotWrite, PageSubject.Clients, ConditionKind.ClientsCannotWrite);
             signs = [.. Signs.DefaultIfEmpty(assumed.Waiting(PageTimers.Postponement))];
         }
 
@@ -96,7 +96,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
         {
             return null;
         }
-        var sign = Create(PageTrigger.RequestsFail, PageKey.Measured, needs);
+        var sign = Create(PageTrigger.RequestsFail, PageSubject.Requests, needs);
         var since = verdict.SustainedSince < before.ExplainedUntil ? before.ExplainedUntil : verdict.SustainedSince;
         return sign with
         {
@@ -120,8 +120,8 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             return null;
         }
         var subject = failing.Select(tries => tries.Access).Except(Clients.Requests.Dead).Any()
-            ? PageKey.Measured
-            : PageKey.Inferred;
+            ? PageSubject.Requests
+            : PageSubject.Clients;
         var failsNow = failing.Exists(tries => tries is not { Put.Last.Error: "", Get.Last.Error: "" });
         return Create(PageTrigger.CanaryFails, subject, [.. PageEvidence.OfClients]) with
         {
@@ -144,14 +144,14 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             );
         var trigger = isPartitioned ? PageTrigger.MemberIsolated : PageTrigger.ClientsCannotWrite;
         return fails
-            ? Create(trigger, PageKey.Inferred, ConditionKind.ClientsCannotWrite) with
+            ? Create(trigger, PageSubject.Clients, ConditionKind.ClientsCannotWrite) with
             {
                 MayOpen = !analysis.LacksOnlyIdleVolumes,
             }
             : null;
     }
 
-    private PageCandidate Create(PageTrigger trigger, string subject, params ImmutableArray<ConditionKind> needs)
+    private PageCandidate Create(PageTrigger trigger, PageSubject subject, params ImmutableArray<ConditionKind> needs)
     {
         var cause =
             incidents.FirstOrDefault(incident => incident.FailsClients)

@@ -60,7 +60,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
             )
             .SelectMany(condition => (PageKey[])[PageKey.ForProxies(condition.Subject.Idc), PageKey.AllProxies]),
         .. from subject in analysis.Clients.RespondingAccess.Concat(
-            IsWarm(analysis) && analysis.Clients.SeemToWork ? [PageKey.Inferred] : []
+            IsWarm(analysis) && analysis.Clients.SeemToWork ? [PageSubject.Clients.Label] : []
         )
         from kind in (PageKind[])[PageKind.AllClientsFail, PageKind.SomeClientsFail]
         select new PageKey(kind, new SidecarPages(analysis.Snapshot).NameOwnHost(subject)),

@@ -137,7 +137,8 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             { Page: PageKind.HostsDown } => _storage.SplitByHost(symptom),
             { Page: PageKind.DiskHung } => _storage.SplitByHungDisk(symptom),
             { Page: PageKind.SomeClientsFail, Subjects.IsEmpty: true } => SplitByDeadAccess(symptom),
-            { Page: { } kind } incident => GetKeys(kind, incident).Select(key => Narrow(symptom, key, key.Subject)),
+            { Page: { } kind } incident => GetKeys(kind, incident)
+                .Select(key => Narrow(symptom, key, key.Subject.Label)),
         };
 
     private IEnumerable<PageCandidate> SplitByDeadAccess(PageCandidate symptom)
@@ -174,7 +175,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     private PageKey GetDeadKey(string access)
     {
         var all = new PageKey(PageKind.AllClientsFail, _sidecar.NameOwnHost(access));
-        var wereAllDead = before.IsOpen(all) || before.IsOpen(all with { Subject = PageKey.Others });
+        var wereAllDead = before.IsOpen(all) || before.IsOpen(all with { Subject = PageSubject.Others });
         return analysis.Clients.Requests.AreAllDead || wereAllDead ? all : all with { Kind = PageKind.SomeClientsFail };
     }
 

@@ -139,7 +139,7 @@ internal sealed class Pager(
     private Page Describe(Page page, List<PageCandidate> seen)
     {
         var (sentences, incident) = (seen[0].Sentences, FindWords(seen[0]));
-        var firstSentence = sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject;
+        var firstSentence = sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject.Label;
         var title = Incident.Shorten(_sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.')));
         var impact = incident?.Impact ?? Impact.None;
         return page with
@@ -189,14 +189,19 @@ internal sealed class Pager(
 
     private IEnumerable<PageCandidate> Limit(IEnumerable<PageCandidate> candidates)
     {
-        var named = before.Open.Select(page => page.Key).Where(key => key.Subject != PageKey.Others).ToHashSet();
+        var named = before.Open.Select(page => page.Key).Where(key => key.Subject != PageSubject.Others).ToHashSet();
         foreach (var fault in candidates)
         {
             if (fault.Key.IsAboutImpact || named.Count(key => key.Kind == fault.Key.Kind) < MaxSubjects)
             {
                 named.Add(fault.Key);
             }
-            yield return named.Contains(fault.Key) ? fault : fault with { Key = new(fault.Key.Kind, PageKey.Others) };
+            yield return named.Contains(fault.Key)
+                ? fault
+                : fault with
+                {
+                    Key = new(fault.Key.Kind, PageSubject.Others),
+                };
         }
     }
 }

@@ -34,7 +34,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         where !IsOfKind(clear, PageKind.MonitoringBlind)
         where
             measuresTheSame
-            || clear.Subject is not ("" or PageKey.Measured)
+            || new PageSubject(clear.Subject).Kind is not (SubjectKind.Cluster or SubjectKind.Requests)
             || !(IsOfKind(clear, PageKind.SomeClientsFail) || IsOfKind(clear, PageKind.AllClientsFail))
         select clear;
 
@@ -68,7 +68,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         {
             var key when HasLostCounters(key) => false,
             _ when !snapshot.IsCutOff => true,
-            { Kind: PageKind.MemberFault, Subject: var member } => member == snapshot.OwnMember,
+            { Kind: PageKind.MemberFault, Subject.Label: var member } => member == snapshot.OwnMember,
             { Kind: PageKind.QuorumDown } or { IsInferredFromMembers: true } => true,
             _ => Measured.Contains(fault.Trigger),
         };
@@ -90,7 +90,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     internal PageCandidate DoubtOtherMember(PageCandidate fault) =>
         fault.Key.Kind == PageKind.MemberFault
         && snapshot is { ReachesMajority: false, Settings.Role: SidecarWithPeers(var own) }
-        && fault.Key.Subject != own
+        && fault.Key.Subject.Label != own
             ? fault.Waiting(snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader))
             : fault;
 

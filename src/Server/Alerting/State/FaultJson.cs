@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Alerting.State;
@@ -7,7 +8,7 @@ namespace ClustermgrExporter.Alerting.State;
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     UseStringEnumConverter = true,
-    Converters = [typeof(PageTriggerConverter)],
+    Converters = [typeof(PageTriggerConverter), typeof(PageSubjectConverter)],
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true
 )]
@@ -21,4 +22,13 @@ internal sealed class PageTriggerConverter : JsonConverter<PageTrigger>
 
     public override void Write(Utf8JsonWriter writer, PageTrigger value, JsonSerializerOptions options) =>
         writer.WriteStringValue(value.Name);
+}
+
+internal sealed class PageSubjectConverter : JsonConverter<PageSubject>
+{
+    public override PageSubject Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        new(reader.GetString()!);
+
+    public override void Write(Utf8JsonWriter writer, PageSubject value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.Label);
 }

@@ -107,5 +107,6 @@ internal static class PageFamilies
         }
     );
 
-    private static string[] GetLabels(PageKey key) => [LabelNames.ToLabel(key.Kind), key.Subject, key.Host, key.Disk];
+    private static string[] GetLabels(PageKey key) =>
+        [LabelNames.ToLabel(key.Kind), key.Subject.Label, key.Host, key.Disk];
 }

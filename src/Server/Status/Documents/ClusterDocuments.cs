@@ -90,7 +90,7 @@ internal class ClusterSummary(ClusterStatus status, int maxFindings, string runb
         let text = PageText.Create(open, Analysis.Snapshot)
         select new OpenPageDocument(
             LabelNames.ToLabel(open.Key.Kind),
-            open.Key.Subject,
+            open.Key.Subject.Label,
             text.Title,
             text.Advice,
             JsonText.FormatTime(Analysis.Snapshot.ToWallClock(open.Since)),

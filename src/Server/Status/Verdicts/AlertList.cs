@@ -56,7 +56,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
             }
             yield return rule with
             {
-                Subject = page.Key.Subject,
+                Subject = page.Key.Subject.Label,
                 Key = $"{page.Key}",
                 Sentence = $"{page.Title}.",
                 Summary = page.Title,
@@ -77,7 +77,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
             ["cluster"] = cluster,
             ["cubefs_cluster"] = cluster,
             ["page"] = LabelNames.ToLabel(key.Kind),
-            ["subject"] = key.Subject,
+            ["subject"] = key.Subject.Label,
             ["host"] = key.Host,
             ["disk_id"] = key.Disk,
         };
