@@ -45,7 +45,7 @@ public sealed class ClusterAnalysis
                 RequestIncidents.BridgeWaves(Diagnosis, LeadingIncident.Hold(Diagnosis, FoundIncidents))
             )
         );
-        _paging = new(() => new Pager(Diagnosis, _found.Value, Incidents, Memory.Paging).Decide());
+        _paging = new(() => new Pager(Diagnosis, Sidecar, _found.Value, Incidents, Memory.Paging).Decide());
     }
 
     /// <summary>Continues from stages that have run already.</summary>
@@ -79,6 +79,8 @@ public sealed class ClusterAnalysis
 
     /// <summary>The incidents as displayed, with the first title stabilized by <see cref="LeadingIncident"/>.</summary>
     public ImmutableArray<Incident> Incidents => _incidents.Value;
+
+    public SidecarPages Sidecar => field ??= new(Snapshot);
 
     public PageList Paging => _paging.Value;
 

@@ -6,7 +6,12 @@ using Clustermgr.Configuration;
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Finds the page that follows from the impact on clients. A cause only supplies its words.</summary>
-internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Incident> incidents, PageList before)
+internal sealed class ClientPages(
+    ConditionAnalysis analysis,
+    SidecarPages sidecar,
+    ImmutableArray<Incident> incidents,
+    PageList before
+)
 {
     /// <summary>A diagnosis changes briefly while processes fail or return one by one.</summary>
     public static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);
@@ -46,7 +51,7 @@ internal sealed class ClientPages(ConditionAnalysis analysis, ImmutableArray<Inc
             var incident = own.FirstOrDefault();
             yield return sign with
             {
-                Key = PageKey.ForRequestsThrough(new SidecarPages(analysis.Snapshot).NameOwnHost(access.Name)),
+                Key = PageKey.ForRequestsThrough(sidecar.NameOwnHost(access.Name)),
                 Scope = OutageScope.Local,
                 Incident = incident ?? sign.Incident,
                 Sentences = incident is null ? sign.Sentences : [],

@@ -9,7 +9,7 @@ using Clustermgr.Sources.Services;
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Whether the absence of a fault was seen, or the exporter merely cannot tell.</summary>
-internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<Incident> incidents)
+internal sealed class PageEvidence(ConditionAnalysis analysis, SidecarPages sidecar, ImmutableArray<Incident> incidents)
 {
     /// <summary>A new process needs this long to probe the hosts, and to hear from its canaries.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(1);
@@ -26,8 +26,6 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
         ConditionKind.WriteRequestsFail,
         ConditionKind.ReadRequestsFail,
     ];
-
-    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
 
     private readonly HashSet<ConditionKind> _unknown =
     [
@@ -63,7 +61,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
             IsWarm(analysis) && analysis.Clients.SeemToWork ? [PageSubject.Clients.Label] : []
         )
         from kind in (PageKind[])[PageKind.AllClientsFail, PageKind.SomeClientsFail]
-        select new PageKey(kind, new SidecarPages(analysis.Snapshot).NameOwnHost(subject)),
+        select new PageKey(kind, sidecar.NameOwnHost(subject)),
     ];
 
     /// <summary>Whether clients are known to write without an obstacle.</summary>
@@ -75,7 +73,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
     {
         var requests = analysis.Clients.Requests;
         var access = requests.Counted.FirstOrDefault(one =>
-            PageKey.ForRequestsThrough(_sidecar.NameOwnHost(one.Name)) == page.Key
+            PageKey.ForRequestsThrough(sidecar.NameOwnHost(one.Name)) == page.Key
         );
         var (ofWrites, ofReads) = access is null ? (requests.Writes, requests.Reads) : requests.GetVerdicts(access);
         RequestVerdict[] verdicts =
@@ -107,7 +105,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, ImmutableArray<In
     /// <summary>Only a page about requests needs a successful one to end.</summary>
     public bool CanSee(Page page) =>
         CanSee(page.Key.Kind)
-        && !_sidecar.HasLostCounters(page.Key)
+        && !sidecar.HasLostCounters(page.Key)
         && !_unknown.Except(page.Key.IsAboutRequests ? [] : OfRequests).Any(page.Needs)
         && (Working.Contains(page.Key) || !_blocked.Contains(page.Key));
 

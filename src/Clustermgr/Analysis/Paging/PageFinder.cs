@@ -6,7 +6,12 @@ using Clustermgr.Configuration;
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Decides which page each paging condition belongs to: a symptom takes the page of its cause.</summary>
-internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Incident> incidents, PageList before)
+internal sealed class PageFinder(
+    ConditionAnalysis analysis,
+    SidecarPages sidecar,
+    ImmutableArray<Incident> incidents,
+    PageList before
+)
 {
     /// <summary>How long DNS may go on listing a pod that was replaced.</summary>
     private static readonly TimeSpan DnsLag = TimeSpan.FromMinutes(1);
@@ -16,8 +21,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
     private static readonly TimeSpan NextProbe = TimeSpan.FromSeconds(4.5);
 
     private readonly StoragePages _storage = new(analysis, incidents, before);
-    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
-    private readonly ClientPages _clients = new(analysis, incidents, before);
+    private readonly ClientPages _clients = new(analysis, sidecar, incidents, before);
 
     public IEnumerable<PageCandidate> Find() =>
         FindCausesOfClients()
@@ -26,12 +30,12 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
             .Concat(FindFailingAccess())
             .Concat(FindSecondCauses())
             .Concat(FindLeaderGaps())
-            .Concat(_sidecar.Find())
+            .Concat(sidecar.Find())
             .Concat(_storage.Find())
             .Concat(_clients.Find())
-            .Where(_sidecar.CanSee)
-            .Select(_sidecar.DoubtOtherMember)
-            .Select(_sidecar.DoubtLostQuorum);
+            .Where(sidecar.CanSee)
+            .Select(sidecar.DoubtOtherMember)
+            .Select(sidecar.DoubtLostQuorum);
 
     /// <summary>Conditions that page by themselves. A later, larger fault may explain such a condition too, but does
     /// not end the page that it has opened.</summary>
@@ -174,7 +178,7 @@ internal sealed class PageFinder(ConditionAnalysis analysis, ImmutableArray<Inci
 
     private PageKey GetDeadKey(string access)
     {
-        var all = new PageKey(PageKind.AllClientsFail, _sidecar.NameOwnHost(access));
+        var all = new PageKey(PageKind.AllClientsFail, sidecar.NameOwnHost(access));
         var wereAllDead = before.IsOpen(all) || before.IsOpen(all with { Subject = PageSubject.Others });
         return analysis.Clients.Requests.AreAllDead || wereAllDead ? all : all with { Kind = PageKind.SomeClientsFail };
     }

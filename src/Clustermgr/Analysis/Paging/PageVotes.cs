@@ -5,14 +5,12 @@ using Clustermgr.Configuration;
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Finds the pages on which this exporter votes 0, which overrules other exporters.</summary>
-internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidence)
+internal sealed class PageVotes(ConditionAnalysis analysis, SidecarPages sidecar, PageEvidence evidence)
 {
     /// <summary>Bounds the number of series.</summary>
     private const int MaxHandledDisks = 50;
 
     private static readonly PageKey[] Kinds = [.. Enum.GetValues<PageKind>().Select(kind => new PageKey(kind))];
-
-    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
 
     /// <summary>A process that has started without a leader waits for the hold-down, as the exporters that have paged
     /// do. Otherwise a sidecar that returns with its member would end their page early.</summary>
@@ -73,10 +71,10 @@ internal sealed class PageVotes(ConditionAnalysis analysis, PageEvidence evidenc
             .Outages.Values.Where(series =>
                 series.Count > 1 || analysis.Snapshot.At - series.UpAt < analysis.Snapshot.Settings.Paging.HoldDown
             )
-            .SelectMany(series => _sidecar.GetKeys(series.Process));
+            .SelectMany(series => sidecar.GetKeys(series.Process));
 
     private bool HasCrashedSince(Page resolved) =>
         analysis.Outages.Values.Any(series =>
-            series.DownAt > resolved.GoneSince && _sidecar.GetKeys(series.Process).Contains(resolved.Key)
+            series.DownAt > resolved.GoneSince && sidecar.GetKeys(series.Process).Contains(resolved.Key)
         );
 }

@@ -10,6 +10,7 @@ namespace Clustermgr.Analysis.Paging;
 /// <param name="shown">The incidents of the status page, which keep a cause while clients recover from it.</param>
 internal sealed class Pager(
     ConditionAnalysis analysis,
+    SidecarPages sidecar,
     ImmutableArray<Incident> incidents,
     ImmutableArray<Incident> shown,
     PageList before
@@ -23,13 +24,14 @@ internal sealed class Pager(
 
     private readonly DateTimeOffset _now = analysis.Snapshot.At;
     private readonly PagingSettings _settings = analysis.Snapshot.Settings.Paging;
-    private readonly PageEvidence _evidence = new(analysis, incidents);
-    private readonly SidecarPages _sidecar = new(analysis.Snapshot);
+    private readonly PageEvidence _evidence = new(analysis, sidecar, incidents);
     private readonly PageTimers _timers = new(before, analysis.Snapshot.At, analysis.Snapshot.Settings.Paging);
 
     public PageList Decide()
     {
-        var candidates = Limit(analysis.Holding.IsEmpty ? [] : new PageFinder(analysis, incidents, before).Find())
+        var candidates = Limit(
+                analysis.Holding.IsEmpty ? [] : new PageFinder(analysis, sidecar, incidents, before).Find()
+            )
             .ToList();
         var faults = candidates.ToLookup(candidate => candidate.Key);
         List<Page> pages = [.. before.Open.Select(page => Advance(page, [.. faults[page.Key]]))];
@@ -57,7 +59,7 @@ internal sealed class Pager(
         var over = pages.FindAll(page =>
             page.State == PageState.Resolved && !pages.Exists(other => WaitsFor(page, other))
         );
-        var votes = new PageVotes(analysis, _evidence);
+        var votes = new PageVotes(analysis, sidecar, _evidence);
         var list = new PageList(
             [.. pages.Except(over).OrderBy(page => page.Key.Kind)],
             [.. _timers.Advance(candidates, pages, _evidence.CanSee)]
@@ -86,8 +88,7 @@ internal sealed class Pager(
             : Sighting.Gone;
         // As in the rules, a 0 for a whole kind ends only the pages on which this exporter has no vote.
         var isOverruled =
-            _sidecar.IsOverruled(page.Key)
-            || (sighting == Sighting.Unknown && _sidecar.IsOverruled(new(page.Key.Kind)));
+            sidecar.IsOverruled(page.Key) || (sighting == Sighting.Unknown && sidecar.IsOverruled(new(page.Key.Kind)));
         if (seen.Count > 0)
         {
             var longestPause = seen.Select(fault => fault.Loop?.LongestPause).Append(_now - page.GoneSince).Max();
@@ -119,7 +120,7 @@ internal sealed class Pager(
             && (
                 series.Process.Service == ProcessKey.Member
                     ? cause.Kind == PageKind.QuorumDown
-                    : _sidecar.GetKeys(series.Process).Contains(cause)
+                    : sidecar.GetKeys(series.Process).Contains(cause)
             )
         );
 
@@ -140,7 +141,7 @@ internal sealed class Pager(
     {
         var (sentences, incident) = (seen[0].Sentences, FindWords(seen[0]));
         var firstSentence = sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject.Label;
-        var title = Incident.Shorten(_sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.')));
+        var title = Incident.Shorten(sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.')));
         var impact = incident?.Impact ?? Impact.None;
         return page with
         {

@@ -65,8 +65,7 @@ internal sealed class ClusterRuleEvaluator(
             samples.Render(family, analysis, static (_, _) => { });
         }
         // The compact rules then take the vote, as they do in Prometheus.
-        var votes =
-            Rules.Profile.Shipped == RuleProfile.Compact ? new SidecarPages(analysis.Snapshot).ClearedByPeers : [];
+        var votes = Rules.Profile.Shipped == RuleProfile.Compact ? analysis.Sidecar.ClearedByPeers : [];
         foreach (var clear in votes.Distinct())
         {
             Add(

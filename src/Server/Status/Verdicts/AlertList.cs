@@ -49,7 +49,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
         {
             var isListed = Alerts.Any(alert => alert.PageKey == page.Key);
             var willBePostponed = page.Key.IsAboutImpact && isCausePending;
-            var isOverruled = new SidecarPages(snapshot).IsOverruled(page.Key);
+            var isOverruled = analysis.Sidecar.IsOverruled(page.Key);
             if (isListed || willBePostponed || isOverruled || FindRule(page) is not { } rule)
             {
                 continue;

@@ -66,7 +66,7 @@ internal sealed record ExporterDocument(
             member.Up ? $"{member.NodeId}" : null,
             alerting.DeliveryFailure,
             JsonText.FormatTime(snapshot.WallClockAt),
-            [.. new SidecarPages(snapshot).Access],
+            [.. analysis.Sidecar.Access],
             poller.Cluster.NameClashFix
         );
     }
