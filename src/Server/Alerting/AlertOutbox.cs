@@ -1,13 +1,8 @@
-using Clustermgr.Analysis;
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
-using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Evaluation;
-using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Alerting.State;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting;
 
@@ -116,7 +111,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
                     isWorking,
                     wall,
                     config,
-                    (alert, message) => own is null ? message : Restrict(alert, message, cluster.Rules, own)
+                    _gate
                 )
             )
             // Relabeling can give two alerts the same labels, and Alertmanager treats those as one alert.
@@ -136,25 +131,6 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
             _heartbeat.SendIfDue(url, config.HeartbeatProxy, now);
         }
         return sends;
-    }
-
-    private AlertMessage Restrict(ActiveAlert alert, AlertMessage message, AlertRules rules, ClusterAnalysis own)
-    {
-        if (alert.Labels["cluster"] != own.Snapshot.Cluster || rules.Profile.Shipped != RuleProfile.Compact)
-        {
-            return message;
-        }
-        var isPage = Enum.TryParse<PageKind>(alert.Rule.ShortName, out var kind);
-        var key = new PageKey(kind, alert.Labels["subject"], alert.Labels["host"], alert.Labels["disk_id"]);
-        var page = own.Paging.Open.FirstOrDefault(open => isPage && open.Key == key);
-        var mayOpen = isPage
-            ? page is not null && _gate!.MayOpen(page)
-            : alert is { IsActiveNow: true, Restored: false } && _gate!.MayOpenWithoutVote;
-        return message with
-        {
-            Sending = mayOpen ? SendPolicy.Always : SendPolicy.WhileOpen,
-            IsRenewedLate = page is not null && _gate!.MayBeResolved(page),
-        };
     }
 
     private void ReportToPeers(IEnumerable<AlertMessage> alerts)

@@ -39,7 +39,7 @@ internal sealed class AlertDispatcher
         bool withWatchdog,
         DateTimeOffset wall,
         AlertingConfig config,
-        Func<ActiveAlert, AlertMessage, AlertMessage>? restrict = null
+        SidecarGate? gate = null
     )
     {
         foreach (var alert in cluster.Active.Where(alert => withWatchdog || !BuiltInRules.IsWatchdog(alert.Rule)))
@@ -52,7 +52,7 @@ internal sealed class AlertDispatcher
             }
             alert.WasSent |= sends;
             yield return sends
-                ? restrict?.Invoke(alert, message) ?? message
+                ? gate?.Restrict(alert, message, cluster.Rules) ?? message
                 : message with
                 {
                     Sending = IsTakenOver(alert, at.MonotonicSeconds) ? SendPolicy.Never : SendPolicy.WhileOpen,

@@ -2,11 +2,14 @@ using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Sidecars;
+using ClustermgrExporter.Alerting.Rules;
+using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
-/// <summary>Decides which alerts a sidecar may open and resolve. Alertmanager takes no vote: any sender opens or
-/// resolves an alert for all. The gate never lets an open alert expire.</summary>
+/// <summary>Decides which alerts a sidecar may open, renew and resolve, as in "The life of a page" in
+/// docs/architecture.md. Alertmanager takes no vote: any sender opens or resolves an alert for all. The gate never lets
+/// an open alert expire.</summary>
 internal sealed class SidecarGate
 {
     /// <summary>Without any answer for this long, the sidecar's own network may be down.</summary>
@@ -19,6 +22,7 @@ internal sealed class SidecarGate
     private const double MaxWaitSeconds = 80;
 
     private ClusterSnapshot? _snapshot;
+    private ImmutableArray<Page> _pages = [];
     private Phase _phase;
     private double _phaseBegan;
     private double _now;
@@ -41,7 +45,7 @@ internal sealed class SidecarGate
     /// <param name="isUnreachable">Whether the last request to every Alertmanager got no response at all.</param>
     public void Advance(
         ClusterSnapshot snapshot,
-        IEnumerable<Page> pages,
+        ImmutableArray<Page> pages,
         double now,
         double answeredAt,
         bool isUnreachable
@@ -63,7 +67,27 @@ internal sealed class SidecarGate
             _ => _phase,
         };
         _phaseBegan = next == _phase ? _phaseBegan : now;
-        (_snapshot, _phase, _now) = (snapshot, next, now);
+        (_snapshot, _pages, _phase, _now) = (snapshot, pages, next, now);
+    }
+
+    /// <summary>Only the compact rules about the sidecar's own cluster are restricted.</summary>
+    public AlertMessage Restrict(ActiveAlert alert, AlertMessage message, AlertRules rules)
+    {
+        if (alert.Labels["cluster"] != _snapshot!.Cluster || rules.Profile.Shipped != RuleProfile.Compact)
+        {
+            return message;
+        }
+        var isPage = Enum.TryParse<PageKind>(alert.Rule.ShortName, out var kind);
+        var key = new PageKey(kind, alert.Labels["subject"], alert.Labels["host"], alert.Labels["disk_id"]);
+        var page = _pages.FirstOrDefault(open => isPage && open.Key == key);
+        var mayOpen = isPage
+            ? page is not null && MayOpen(page)
+            : alert is { IsActiveNow: true, Restored: false } && MayOpenWithoutVote;
+        return message with
+        {
+            Sending = mayOpen ? SendPolicy.Always : SendPolicy.WhileOpen,
+            IsRenewedLate = page is not null && MayBeResolved(page),
+        };
     }
 
     /// <summary>The longer wait can outlast a page. A real loss of the quorum looks like a blackout, so the votes
