@@ -6,18 +6,20 @@ internal sealed class SidecarIncident
     /// <summary>A fault of the cluster lasts for at least this many seconds.</summary>
     public const int MinLength = 250;
 
+    private const string BrokenDisk = "DiskBroken disk 5$";
+
     /// <summary>The last column matches the name and the subject of the page that the fault must raise.</summary>
     private static readonly (string Begin, string End, string Page)[] ClusterFaults =
     [
         ("noise 1", "noise 0", ""),
         ("kill MAJORITY", "start MAJORITY", "QuorumDown"),
         ("hang MEMBER", "resume MEMBER", "MemberFault 10.0.0.MEMBER:"),
-        ("io 5 hung", "io 5 none", "DiskHung"),
-        ("disk 5 broken", "disk 5 repaired", "DiskBroken"),
-        ("host z1 off", "host z1 on", "HostsDown z1"),
+        ("io 5 hung", "io 5 none", "DiskHung disk 5$"),
+        ("disk 5 broken", "disk 5 repaired", BrokenDisk),
+        ("host z1 off", "host z1 on", "HostsDown z1$"),
         ("service PROXY off z1", "service PROXY on z1", "SomeClientsFail proxies of z1"),
         ("service ACCESS off z0", "service ACCESS on z0", @"\w+ClientsFail (10.4.0.1|127.0.0.1|10.0.0.[14]):9500"),
-        ("failures 100", "failures 0", "AllClientsFail requests"),
+        ("failures 100", "failures 0", "AllClientsFail requests$"),
     ];
 
     private static readonly (string Begin, string End)[] HostFaults =
@@ -106,7 +108,7 @@ internal sealed class SidecarIncident
             : kind.Begin.Contains("MEMBER", StringComparison.Ordinal) ? 1
             : 0;
         int[] members = [.. Nodes.Where(node => node <= Voters).Take(count)];
-        var isFinal = kind.Page == "DiskBroken";
+        var isFinal = kind.Page == BrokenDisk;
         var from = _random.Next(70, 240);
         for (var times = !isFinal && IsDrawn(oneIn: 5) ? 2 : 1; times > 0; times--)
         {
@@ -136,7 +138,7 @@ internal sealed class SidecarIncident
     private void DrawHostFaults()
     {
         // The status of a disk cannot change without a quorum.
-        var count = OfCluster[0].Page == "DiskBroken" ? Voters / 2 : _random.Next(1, (Voters / 2) + 2);
+        var count = OfCluster[0].Page == BrokenDisk ? Voters / 2 : _random.Next(1, (Voters / 2) + 2);
         var spare = Nodes.Except(OfCluster[0].Nodes).ToList();
         var hosts = spare.Where(node => node > Voters).Concat(spare.Where(node => node <= Voters).Take(count)).ToList();
         foreach (var node in hosts)

@@ -2,8 +2,8 @@ using static ClustermgrExporter.Scenarios.Explored.SidecarIncident;
 
 namespace ClustermgrExporter.Scenarios.Explored;
 
-/// <summary>Plays an incident, and judges the pages in Alertmanager. The judge knows only the injected faults, and what
-/// the plain senders have reported.</summary>
+/// <summary>Plays an incident, and judges the pages in Alertmanager. The judge knows only the injected faults, when
+/// requests have failed, and what the plain senders have reported.</summary>
 internal sealed class SidecarJudge
 {
     /// <summary>The sidecars must notify within this many seconds of a plain sender.</summary>
@@ -23,6 +23,7 @@ internal sealed class SidecarJudge
 
     private readonly SidecarIncident _incident;
     private readonly List<Notified> _pages;
+    private readonly List<int> _failedAt;
     private readonly Dictionary<int, List<Notified>> _plain = [];
 
     public SidecarJudge(int seed)
@@ -30,6 +31,7 @@ internal sealed class SidecarJudge
         _incident = new(seed);
         using var site = new SidecarSite(_incident.Voters, (ulong)seed) { PlainPages = _plain };
         _pages = site.Play(_incident.End + Aftermath, _incident.Steps).Alerts.FindAll(alert => alert.IsPage);
+        _failedAt = site.FailedAt;
     }
 
     public string? FindLostPage() => FindPageOfPlainSenderOnly() ?? FindFaultWithoutPage();
@@ -173,10 +175,11 @@ internal sealed class SidecarJudge
             { Name: "QuorumDown" } => away.Count(node => node <= _incident.Voters) * 2 > _incident.Voters,
             { Name: "MemberFault" } => away.Exists(node => page.Subject == $"10.0.0.{node}:9998"),
             // A member that is away can fail requests. A page that only infers this follows after ten minutes.
-            { Subject: "requests" } when away.Count > 0 => true,
+            { Subject: "requests" }
+                when away.Count > 0 && _failedAt.Exists(at => at >= sentAt - Grace && at <= page.From) => true,
             { Subject: "clients" } when current.Exists(fault => fault.RemovesMembers && page.From - fault.From > 600) =>
                 true,
-            _ => current.Exists(fault => fault.IsNamedBy(page) || fault.Page.Split(' ')[0] == page.Name),
+            _ => current.Exists(fault => fault.IsNamedBy(page)),
         };
     }
 

@@ -28,6 +28,7 @@ internal sealed class SidecarSite : IDisposable
     private string _alertmanagerFault = "up";
     private int _restartedAt = -RepostedWithin;
     private int _now;
+    private long _failed;
 
     public SidecarSite(int members = 3, ulong seed = 1)
     {
@@ -52,6 +53,9 @@ internal sealed class SidecarSite : IDisposable
     }
 
     public List<Notified> Alerts { get; } = [];
+
+    /// <summary>The seconds at which a fault had just failed requests of clients.</summary>
+    public List<int> FailedAt { get; } = [];
 
     /// <summary>The pages that the plain sender of each host has delivered; null unless they are wanted.</summary>
     public Dictionary<int, List<Notified>>? PlainPages { get; init; }
@@ -80,7 +84,9 @@ internal sealed class SidecarSite : IDisposable
             if (_now % 3 == 0)
             {
                 // An access service asks another member for space that often.
-                _cluster.SendClientRequests();
+                var failed = _cluster.SendClientRequests().Failed;
+                FailedAt.AddRange(failed > _failed ? [_now] : []);
+                _failed = failed;
             }
             _clock.Advance(TimeSpan.FromSeconds(1));
             _running.Values.ToList().ForEach(host => host.Sidecar.Settle());
