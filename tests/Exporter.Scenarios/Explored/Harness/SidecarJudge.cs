@@ -69,7 +69,7 @@ internal sealed class SidecarJudge
             from host in _plain
             from report in host.Value
             let names = FindFaultNamedBy(report)
-            where names is not null
+            where names is not null && !IsBriefSecondFault(report)
             let deadline = report.From + MaxLag
             where !IsNotified(names, report.From, deadline)
             // A sidecar that is cut off sends QuorumDown in place of the pages that it cannot vouch for.
@@ -80,6 +80,13 @@ internal sealed class SidecarJudge
                 )
             select $"{report} of the plain sender on host {host.Key} is lost"
         ).FirstOrDefault();
+
+    /// <summary>While all clients fail and have their page, the page of a further cause waits for a minute. Only a plain
+    /// sender that has missed that outage reports a shorter fault.</summary>
+    private bool IsBriefSecondFault(Notified report) =>
+        IsMemberFault(report)
+        && IsOpen(page => page.Name == "AllClientsFail", report.From)
+        && _incident.Faults.Where(fault => fault.IsNamedBy(report)).All(fault => fault.To - fault.From < 60);
 
     /// <summary>Returns a test for the pages about the fault that a report names; null for a false report.</summary>
     private Func<Notified, bool>? FindFaultNamedBy(Notified report) =>
