@@ -18,14 +18,39 @@ public sealed class ExploredSidecarsTests
         Assert.True(site.Alerts.TrueForAll(alert => alert.Name != "HostsDown"), $"{site}");
     }
 
-    /// <summary>A sidecar without a vote sends in doubt, so 5% of the incidents may have a false page. The share
+    /// <summary>The seeds that always run, beside those with a known mistake.</summary>
+    private const string FixedSeeds = "1-30,6224,900044,900057,900139,900155,1799051163,1799051169,1799051171";
+
+    /// <summary>Why each of these seeds has a false or repeated page.</summary>
+    private static readonly Dictionary<ulong, string> KnownMistakes = new()
+    {
+        [900016] = "Alertmanager returns while a sidecar is cut off. It cannot know of the others, and sends in doubt",
+        [900192] = "sidecars with a login reach different hold-downs, and the last one reopens the page",
+    };
+
+    /// <summary>A sidecar without a vote sends in doubt, so 5% of new incidents may have a false page. The share
     /// scatters in a run of fewer than 200, which may have twice as many.</summary>
     [Fact, Trait(Tier.Name, Tier.Sweeps), Trait(Tier.Name, Tier.Explore)]
     public void NoPageIsLostAndFewAreFalseOrRepeated()
     {
-        var seeds = ExploredTests.SelectSeeds(Environment.GetEnvironmentVariable("EXPLORE") ?? "1-30,6224");
-        ConcurrentBag<(bool IsLost, string? Mistake)> results = [];
+        var wanted = Environment.GetEnvironmentVariable("EXPLORE");
+        var results = Play(ExploredTests.SelectSeeds(wanted ?? $"{FixedSeeds},{string.Join(',', KnownMistakes.Keys)}"));
 
+        var mistakes = results.FindAll(result => result.Mistake is not null);
+        var lostPages = results.Count(result => result.IsLost);
+        ExploredTests.Report(
+            $"{results.Count} incidents played with failing sidecars: {lostPages} with a lost page, "
+                + $"{mistakes.Count - lostPages} with a false or repeated one"
+        );
+        var isTolerated = wanted is null
+            ? mistakes.Select(result => result.Seed).ToHashSet().SetEquals(KnownMistakes.Keys)
+            : mistakes.Count <= results.Count / (results.Count < 200 ? 10 : 20);
+        Assert.True(lostPages == 0 && isTolerated, string.Join('\n', mistakes.Select(result => result.Mistake)));
+    }
+
+    private static List<(ulong Seed, bool IsLost, string? Mistake)> Play(IEnumerable<ulong> seeds)
+    {
+        ConcurrentBag<(ulong Seed, bool IsLost, string? Mistake)> results = [];
         Parallel.ForEach(
             Partitioner.Create(seeds, EnumerablePartitionerOptions.NoBuffering),
             new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount },
@@ -34,21 +59,13 @@ public sealed class ExploredSidecarsTests
                 var judge = new SidecarJudge((int)seed);
                 var lost = judge.FindLostPage();
                 var mistake = (lost ?? judge.FindWrongPage()) is { } text ? $"EXPLORE={seed}: {text}\n  {judge}" : null;
-                results.Add((lost is not null, mistake));
+                results.Add((seed, lost is not null, mistake));
                 if (mistake is not null)
                 {
                     ExploredTests.Report(mistake);
                 }
             }
         );
-
-        var mistakes = results.Select(result => result.Mistake).OfType<string>().ToList();
-        var lostPages = results.Count(result => result.IsLost);
-        ExploredTests.Report(
-            $"{results.Count} incidents played with failing sidecars: {lostPages} with a lost page, "
-                + $"{mistakes.Count - lostPages} with a false or repeated one"
-        );
-        var allowed = results.Count / (results.Count < 200 ? 10 : 20);
-        Assert.True(lostPages == 0 && mistakes.Count <= allowed, string.Join('\n', mistakes));
+        return [.. results];
     }
 }
