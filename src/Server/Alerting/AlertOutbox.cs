@@ -87,7 +87,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         _answeredAt = Failure is null ? now : _answeredAt;
         var own = services.Registry.Sidecar?.Publication.Analysis;
         _gate = own is null ? null : _gate ?? new();
-        _gate?.Advance(own!.Snapshot, own.Paging.Open, now, _answeredAt, IsUnreachable);
+        _gate?.Advance(own!.Sidecar, own.Paging.Open, now, _answeredAt, IsUnreachable);
         DrainRemovedSenders(now, wall);
         if (Config is not { } config)
         {
@@ -138,6 +138,7 @@ internal sealed class AlertOutbox(AlertingServices services, AlertStateFile? fil
         var telemetry = services.Telemetry.Alerting;
         telemetry.Sending = [.. alerts.Where(alert => alert.Sending != SendPolicy.Never).Select(alert => alert.Key)];
         telemetry.DeliveryFailure = Failure;
+        telemetry.SteadySeconds = _senders.IsEmpty || Failure is not null ? null : _gate?.SteadySeconds;
     }
 
     /// <summary>Resolves all alerts at Alertmanagers that were removed from the configuration.</summary>

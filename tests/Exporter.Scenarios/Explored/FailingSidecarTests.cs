@@ -72,7 +72,10 @@ public sealed class FailingSidecarTests
         "DiskHung.",
         Traits = [Tier.Name, Tier.Sweeps]
     )]
-    public void OnlyTheRightPagesReachAlertmanager(int minutes, string steps, string pages)
+    public void OnlyTheRightPagesReachAlertmanager(int minutes, string steps, string pages) =>
+        AssertPages(minutes, steps, pages);
+
+    internal static void AssertPages(int minutes, string steps, string pages)
     {
         using var site = new SidecarSite().Play(60 * minutes, steps);
 
@@ -135,8 +138,7 @@ public sealed class FailingSidecarTests
             + "145 sidecar 2 heal",
         "QuorumDown."
     )]
-    public void NoSafeguardLosesAPage(int minutes, string steps, string pages) =>
-        OnlyTheRightPagesReachAlertmanager(minutes, steps, pages);
+    public void NoSafeguardLosesAPage(int minutes, string steps, string pages) => AssertPages(minutes, steps, pages);
 
     [Theory]
     [InlineData("alone", 40)]

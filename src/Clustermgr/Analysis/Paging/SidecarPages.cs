@@ -21,6 +21,8 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         PageTrigger.DiskHung,
     ];
 
+    public ClusterSnapshot Snapshot => snapshot;
+
     /// <summary>The access services whose requests this sidecar measures.</summary>
     public IEnumerable<string> Access => snapshot.Access.All.Select(access => NameOwnHost(access.Name));
 
@@ -28,8 +30,8 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// can read the members says nothing about this one, and requests through other access services can differ.
     /// </summary>
     public IEnumerable<PageLabels> ClearedByPeers =>
-        from report in snapshot.Sidecars.Select(peer => peer.Report).OfType<SidecarReport>()
-        let measuresTheSame = !Access.Except(report.Access ?? []).Any()
+        from report in Reports
+        let measuresTheSame = MeasuresTheSame(report)
         from clear in report.Clear
         where !IsOfKind(clear, PageKind.MonitoringBlind)
         where
@@ -37,6 +39,14 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             || new PageSubject(clear.Subject).Kind is not (SubjectKind.Cluster or SubjectKind.Requests)
             || !(IsOfKind(clear, PageKind.SomeClientsFail) || IsOfKind(clear, PageKind.AllClientsFail))
         select clear;
+
+    private IEnumerable<SidecarReport> Reports => snapshot.Sidecars.Select(peer => peer.Report).OfType<SidecarReport>();
+
+    /// <summary>Returns the reports of the voting sidecars that would find the fault of a page too.</summary>
+    public IEnumerable<SidecarReport> GetWitnesses(PageKey key) =>
+        Reports.Where(report =>
+            key.Kind != PageKind.MonitoringBlind && (!key.IsAboutClients || MeasuresTheSame(report))
+        );
 
     /// <summary>While a sidecar is cut off, its QuorumDown also overrules what it infers from the members. Prometheus
     /// still gets its vote on its own member, because there the other sidecars overrule that QuorumDown.</summary>
@@ -130,6 +140,8 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             _ => [],
         };
     }
+
+    private bool MeasuresTheSame(SidecarReport peer) => !Access.Except(peer.Access ?? []).Any();
 
     private static PageCandidate AssumeLostQuorum(ConditionKind needs) =>
         new(new(PageKind.QuorumDown), PageTrigger.ClusterBlind, null, needs) { Scope = OutageScope.Cluster };

@@ -11,6 +11,7 @@ namespace Clustermgr.Sources.Sidecars;
 /// <param name="DeliveryFailure">Why no Alertmanager accepts its alerts; null if one does.</param>
 /// <param name="PolledAt">When its newest response arrived, by its own clock; null in version 1.8.0.</param>
 /// <param name="Access">The access services whose requests it measures; null in version 1.8.0.</param>
+/// <param name="SteadySeconds">For how long it has run without being cut off; null unless it can send alerts.</param>
 public sealed record SidecarReport(
     string Cluster,
     int MemberPort,
@@ -21,7 +22,8 @@ public sealed record SidecarReport(
     string? DeliveryFailure = null,
     string? PolledAt = null,
     IReadOnlyList<string>? Access = null,
-    string? NameClashFix = null
+    string? NameClashFix = null,
+    int? SteadySeconds = null
 );
 
 public sealed record PageLabels(string Page, string Subject, string Host, string DiskId)

@@ -23,8 +23,7 @@ internal sealed record AlertMessage(
 
     public SendPolicy Sending { get; init; }
 
-    /// <summary>Whether the alert is renewed only just before it expires.</summary>
-    public bool IsRenewedLate { get; init; }
+    public Renewal Renewal { get; init; }
 
     /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
     public bool IsUnconfirmed { get; init; }

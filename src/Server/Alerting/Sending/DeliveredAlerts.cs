@@ -117,9 +117,10 @@ internal sealed class DeliveredAlerts
             return alert.Sending == SendPolicy.Always;
         }
         var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
-        if (isOpen && alert.IsRenewedLate)
+        if (isOpen && alert.Renewal != Renewal.Regular)
         {
-            return delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds;
+            return alert.Renewal == Renewal.Late
+                && delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds;
         }
         return IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always);
     }

@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Alerting.Sending;
 
 /// <summary>Decides which alerts a sidecar may open, renew and resolve, as in "The life of a page" in
 /// docs/architecture.md. Alertmanager takes no vote: any sender opens or resolves an alert for all. The gate never lets
-/// an open alert expire.</summary>
+/// an open alert expire while its fault may last.</summary>
 internal sealed class SidecarGate
 {
     /// <summary>Without any answer for this long, the sidecar's own network may be down.</summary>
@@ -21,11 +21,14 @@ internal sealed class SidecarGate
     /// <summary>Enough for the hold-down of a page that only the blackout has caused.</summary>
     private const double MaxWaitSeconds = 80;
 
-    private ClusterSnapshot? _snapshot;
+    private SidecarPages? _view;
     private ImmutableArray<Page> _pages = [];
     private Phase _phase;
     private double _phaseBegan;
     private double _now;
+
+    /// <summary>When this sidecar started, or last was cut off or in a blackout.</summary>
+    private double? _interruptedAt;
 
     /// <summary>Whether a page was ready to be sent when Alertmanager last answered.</summary>
     private bool _hadPage;
@@ -37,20 +40,28 @@ internal sealed class SidecarGate
         LookingAgain,
     }
 
+    /// <inheritdoc cref="SidecarReport.SteadySeconds"/>
+    public int SteadySeconds => (int)(_now - _interruptedAt ?? 0);
+
     /// <summary>False if a repeated "resolved" could end what another sidecar has opened since.</summary>
-    public bool RepeatsResolved => _snapshot!.Sidecars.All(peer => peer.Report is not null);
+    public bool RepeatsResolved => Snapshot.Sidecars.All(peer => peer.Report is not null);
+
+    private ClusterSnapshot Snapshot => _view!.Snapshot;
+
+    private bool LacksVotes => Snapshot.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
 
     /// <param name="now">The monotonic time in seconds.</param>
     /// <param name="answeredAt">The last evaluation that followed a successful request to Alertmanager.</param>
     /// <param name="isUnreachable">Whether the last request to every Alertmanager got no response at all.</param>
     public void Advance(
-        ClusterSnapshot snapshot,
+        SidecarPages view,
         ImmutableArray<Page> pages,
         double now,
         double answeredAt,
         bool isUnreachable
     )
     {
+        var snapshot = view.Snapshot;
         _hadPage = answeredAt >= now ? pages.Any(IsReady) : _hadPage;
         // A sidecar that is cut off ignores its peers: a peer with a login is rarely queried, so its state is old.
         var isDark =
@@ -59,21 +70,22 @@ internal sealed class SidecarGate
         var next = _phase switch
         {
             Phase.Steady when isDark => Phase.Blackout,
-            Phase.Steady when _snapshot is { IsCutOff: true } && !snapshot.IsCutOff => Phase.LookingAgain,
+            Phase.Steady when _view is { Snapshot.IsCutOff: true } && !snapshot.IsCutOff => Phase.LookingAgain,
             Phase.Blackout when !isDark => Phase.LookingAgain,
             // No new wait begins before the pages of this one are delivered, however often the link fails.
             Phase.LookingAgain when isDark && !_hadPage => Phase.Blackout,
             Phase.LookingAgain when answeredAt > _phaseBegan + MaxWaitSeconds => Phase.Steady,
             _ => _phase,
         };
+        _interruptedAt = isDark || snapshot.IsCutOff ? now : _interruptedAt ?? now;
         _phaseBegan = next == _phase ? _phaseBegan : now;
-        (_snapshot, _pages, _phase, _now) = (snapshot, pages, next, now);
+        (_view, _pages, _phase, _now) = (view, pages, next, now);
     }
 
     /// <summary>Only the compact rules about the sidecar's own cluster are restricted.</summary>
     public AlertMessage Restrict(ActiveAlert alert, AlertMessage message, AlertRules rules)
     {
-        if (alert.Labels["cluster"] != _snapshot!.Cluster || rules.Profile.Shipped != RuleProfile.Compact)
+        if (alert.Labels["cluster"] != Snapshot.Cluster || rules.Profile.Shipped != RuleProfile.Compact)
         {
             return message;
         }
@@ -86,7 +98,7 @@ internal sealed class SidecarGate
         return message with
         {
             Sending = mayOpen ? SendPolicy.Always : SendPolicy.WhileOpen,
-            IsRenewedLate = page is not null && MayBeResolved(page),
+            Renewal = page is null ? Renewal.Regular : GetRenewal(page),
         };
     }
 
@@ -95,38 +107,61 @@ internal sealed class SidecarGate
     public bool MayOpen(Page page)
     {
         var isLeftToVotes =
-            page.Key.Kind == PageKind.QuorumDown && _snapshot!.Sidecars.Any(peer => peer.Report is not null);
+            page.Key.Kind == PageKind.QuorumDown && Snapshot.Sidecars.Any(peer => peer.Report is not null);
         return IsReady(page)
+            && !IsLeftToSteadyPeer(page)
             && HasWaited(page.State == PageState.Firing || isLeftToVotes ? LookAgainSeconds : MaxWaitSeconds);
     }
 
     /// <summary>The sidecars take no vote on tickets, and on other alerts that only the rules decide.</summary>
-    public bool MayOpenWithoutVote => !_snapshot!.IsCutOff && HasWaited(MaxWaitSeconds);
+    public bool MayOpenWithoutVote => !Snapshot.IsCutOff && HasWaited(MaxWaitSeconds);
 
     /// <summary>The last sidecar that sends an alert resolves it. An unreachable one may still be sending, so its
     /// alerts are left to expire. Only QuorumDown is resolved anyway, so that the next loss of the quorum notifies.
     /// </summary>
     public bool MayResolve(AlertMessage alert) =>
-        !_snapshot!.IsCutOff
-        && !_snapshot.Sidecars.Any(peer =>
-            peer.LastReport?.Sending.Contains(alert.Key) is true
-            && (
-                Answers(peer) || (!IsMemberUp(peer) && !alert.Labels.Contains(new("alertname", "ClustermgrQuorumDown")))
-            )
+        !Snapshot.IsCutOff
+        && !Snapshot.Sidecars.Any(peer =>
+            (Answers(peer) && Sends(peer, alert))
+            || (MaySendUnseen(peer, alert) && !alert.Labels.Contains(new("alertname", "ClustermgrQuorumDown")))
         );
 
-    /// <summary>A sidecar without a vote may have resolved a page whose fault is gone, or that this one has only
-    /// restored. A renewal would reopen it.</summary>
-    public bool MayBeResolved(Page page) =>
-        (page.State == PageState.Recovering || !page.IsProven)
-        && _snapshot!.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
+    /// <summary>A renewal reopens an alert that another sidecar has resolved. So it is put off while the votes are
+    /// unread after an absence, or a sidecar has no vote. That sidecar itself renews a fault that it still sees.
+    /// </summary>
+    public Renewal GetRenewal(Page page) =>
+        page switch
+        {
+            { State: PageState.Recovering, LastSeen: null } when LacksVotes => Renewal.None,
+            { State: PageState.Recovering } or { IsProven: false } when LacksVotes => Renewal.Late,
+            _ when _phase != Phase.Steady && !MayOpen(page) => Renewal.Late,
+            _ => Renewal.Regular,
+        };
+
+    /// <summary>Whether this sidecar was away since it last saw the fault, and a voting one that looks at the same
+    /// thing was not. The sidecar that has been steady for longest leaves no page to another.</summary>
+    private bool IsLeftToSteadyPeer(Page page) =>
+        (Snapshot.At - page.LastSeen)?.TotalSeconds is { } unseen
+        && unseen > SteadySeconds
+        && _view!.GetWitnesses(page.Key).Any(peer => peer.SteadySeconds > unseen + LookAgainSeconds);
+
+    private static bool Sends(SidecarRecord peer, AlertMessage alert) =>
+        peer.LastReport?.Sending.Contains(alert.Key) is true;
+
+    /// <summary>A sidecar that has given no report may send each alert that began before its member went away, or soon
+    /// after: sidecars do not page at the same moment.</summary>
+    private bool MaySendUnseen(SidecarRecord peer, AlertMessage alert)
+    {
+        var member = Snapshot.Members.FirstOrDefault(member => member.Name == peer.Member);
+        var isUnheard = peer.LastReport is null && (peer.State != SidecarState.NeverSeen || LacksVotes);
+        var wasThere =
+            member?.Since is { } since && alert.StartsAt <= Snapshot.ToWallClock(since) + AlertDispatcher.Expiry;
+        return member is not { Up: true } && (Sends(peer, alert) || (isUnheard && wasThere));
+    }
 
     private static bool IsReady(Page page) => page is { IsProven: true, IsOverruled: false };
 
     private static bool Answers(SidecarRecord peer) => peer.State is SidecarState.Voting or SidecarState.WithoutVote;
-
-    private bool IsMemberUp(SidecarRecord peer) =>
-        _snapshot!.Members.Any(member => member.Name == peer.Member && member.Up);
 
     private bool HasWaited(double seconds) =>
         _phase == Phase.Steady || (_phase == Phase.LookingAgain && _now - _phaseBegan >= seconds);

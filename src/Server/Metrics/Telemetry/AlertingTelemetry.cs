@@ -13,6 +13,9 @@ internal sealed class AlertingTelemetry
     /// <summary>Why no Alertmanager accepts alerts; null if one does, or none is configured.</summary>
     public string? DeliveryFailure { get; set; }
 
+    /// <inheritdoc cref="Clustermgr.Sources.Sidecars.SidecarReport.SteadySeconds"/>
+    public int? SteadySeconds { get; set; }
+
     public ConcurrentDictionary<(string Alertmanager, string Outcome), long> Sent { get; } = new();
 
     public ConcurrentDictionary<string, long> Dropped { get; } = new();

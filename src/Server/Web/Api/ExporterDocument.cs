@@ -67,7 +67,8 @@ internal sealed record ExporterDocument(
             alerting.DeliveryFailure,
             JsonText.FormatTime(snapshot.WallClockAt),
             [.. analysis.Sidecar.Access],
-            poller.Cluster.NameClashFix
+            poller.Cluster.NameClashFix,
+            alerting.SteadySeconds
         );
     }
 }

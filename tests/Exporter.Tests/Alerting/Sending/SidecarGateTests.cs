@@ -43,6 +43,36 @@ public sealed class SidecarGateTests
     public void AQuorumThatHasReturnedIsLeftToTheVotes(string network, string opens) =>
         Assert.Equal(opens, Play(network, gate => gate.MayOpen(CreatePage(PageState.Recovering, PageKind.QuorumDown))));
 
+    /// <summary>The fault was last seen 120 s ago.</summary>
+    [Theory]
+    [InlineData("cc...........", 600, PageKind.DiskHung, '-')]
+    [InlineData("cc...........", 100, PageKind.DiskHung, '+')] // the peer was cut off too
+    [InlineData("cc...........", 140, PageKind.DiskHung, '+')] // or may have been
+    [InlineData("cc...........", null, PageKind.DiskHung, '+')] // the peer is older, or cannot send
+    [InlineData("cc..........l", 600, PageKind.DiskHung, '+')]
+    [InlineData("cc..........p", 600, PageKind.DiskHung, '+')]
+    [InlineData("cc...........", 600, PageKind.MonitoringBlind, '+')]
+    [InlineData(".............", 600, PageKind.DiskHung, '+')]
+    public void APageThatWasSeenBeforeAnAbsenceIsLeftToAPeerThatStayed(
+        string network,
+        int? peerSteadySeconds,
+        PageKind kind,
+        char opens
+    )
+    {
+        var page = CreatePage(PageState.Held, kind) with { LastSeen = Healthy().At.AddSeconds(-120) };
+
+        Assert.Equal(opens, Play(network, gate => gate.MayOpen(page), peerSteadySeconds: peerSteadySeconds)[^1]);
+    }
+
+    /// <param name="regular">"+" where the alert is renewed every minute.</param>
+    [Theory]
+    [InlineData(PageState.Firing, ".ddd......", "++-----+++")]
+    [InlineData(PageState.Held, "..ll", "++++")]
+    [InlineData(PageState.Recovering, "..ll", "++--")]
+    public void ARenewalIsPutOffWhileItCouldReopenAPage(PageState state, string network, string regular) =>
+        Assert.Equal(regular, Play(network, gate => gate.GetRenewal(CreatePage(state)) == Renewal.Regular));
+
     [Fact]
     public void ASecondBlackoutBeginsANewWaitIfNoPageWasWaiting() =>
         Assert.Equal(
@@ -113,7 +143,12 @@ public sealed class SidecarGateTests
     private static Page CreatePage(PageState state, PageKind kind = PageKind.DiskHung) =>
         new(new(kind), Start, default, "", "", []) { State = state, IsProven = true };
 
-    private static string Play(string network, Func<SidecarGate, bool> decide, bool hasPage = true)
+    private static string Play(
+        string network,
+        Func<SidecarGate, bool> decide,
+        bool hasPage = true,
+        int? peerSteadySeconds = null
+    )
     {
         var (gate, answeredAt, result) = (new SidecarGate(), 0, "");
         foreach (var (step, letter) in network.Index())
@@ -126,23 +161,25 @@ public sealed class SidecarGateTests
                 _ => SidecarState.Gone,
             };
             gate.Advance(
-                healthy with
-                {
-                    Settings = healthy.Settings with { Role = new SidecarWithPeers("c") },
-                    Sidecars = [new("a", 1, state, Report)],
-                    Members =
-                    [
-                        .. healthy.Members.Select(member =>
-                            (letter, member.Name) is ('c' or 'd' or 'e', not "c") or ('h', "a")
-                                ? member with
-                                {
-                                    Outcome = Outcome.Timeout,
-                                    Unresponsiveness = Unresponsiveness.Unreachable,
-                                }
-                                : member
-                        ),
-                    ],
-                },
+                new(
+                    healthy with
+                    {
+                        Settings = healthy.Settings with { Role = new SidecarWithPeers("c") },
+                        Sidecars = [new("a", 1, state, Report with { SteadySeconds = peerSteadySeconds })],
+                        Members =
+                        [
+                            .. healthy.Members.Select(member =>
+                                (letter, member.Name) is ('c' or 'd' or 'e', not "c") or ('h', "a")
+                                    ? member with
+                                    {
+                                        Outcome = Outcome.Timeout,
+                                        Unresponsiveness = Unresponsiveness.Unreachable,
+                                    }
+                                    : member
+                            ),
+                        ],
+                    }
+                ),
                 hasPage ? [CreatePage(PageState.Firing)] : [],
                 step * 10,
                 answeredAt,

@@ -1,0 +1,50 @@
+namespace ClustermgrExporter.Scenarios.Explored;
+
+/// <summary>A sidecar that was away pages for nothing that has ended meanwhile, and for all that has not.</summary>
+public sealed class ReturningSidecarTests
+{
+    /// <param name="pages">Each page in its order, with "." if it has ended.</param>
+    [Theory]
+    // The others have resolved QuorumDown, and the sidecar returns before its own copy has expired.
+    [InlineData(6, "40 kill 1 2; 100 sidecar 3 dark; 110 start 1 2; 258 sidecar 3 heal", "QuorumDown.")]
+    // The others cannot know that a sidecar with a login still sends the page.
+    [InlineData(
+        9,
+        "login; 40 io 5 hung; 120 sidecar 3 alone; 140 io 5 none; 440 sidecar 3 heal",
+        "DiskHung. QuorumDown.",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    public void APageThatHasEndedStaysEnded(int minutes, string steps, string pages) =>
+        FailingSidecarTests.AssertPages(minutes, steps, pages);
+
+    [Theory]
+    // The quorum is still lost when the only sidecar returns.
+    [InlineData(
+        8,
+        "0 sidecar 1 absent; 0 sidecar 2 absent; 40 kill 1 2; 100 sidecar 3 dark; 250 sidecar 3 heal",
+        "QuorumDown"
+    )]
+    // Alertmanager returns without a held page, which one sidecar leaves to the others.
+    [InlineData(
+        11,
+        "40 failures 100; 130 traffic 0; 200 alertmanager down; 210 sidecar 3 dark; 260 sidecar 3 heal; "
+            + "500 alertmanager up",
+        "AllClientsFail"
+    )]
+    // With a login, all sidecars restart at once while the fault lasts.
+    [InlineData(
+        8,
+        "login; 40 io 5 hung; 170 sidecar 1 stop; 170 sidecar 2 stop; 170 sidecar 3 stop; 320 sidecar 1 start; "
+            + "320 sidecar 2 start; 320 sidecar 3 start",
+        "DiskHung"
+    )]
+    // A host that died long before the page began does not delay its end, so the next fault notifies.
+    [InlineData(
+        10,
+        "login; 20 sidecar 3 poweroff; 240 io 5 hung; 330 io 5 none; 480 io 5 hung",
+        "MemberFault DiskHung. DiskHung"
+    )]
+    [Trait(Tier.Name, Tier.Sweeps)]
+    public void NoPageIsLostOrSwallowed(int minutes, string steps, string pages) =>
+        FailingSidecarTests.AssertPages(minutes, steps, pages);
+}
