@@ -21,7 +21,7 @@ internal sealed class ClusterRuleEvaluator(
     AlertRules? readers = null
 ) : RuleEvaluator(rules, new(times, exporter?.Store))
 {
-    /// <summary>The evaluation interval of all rules; it equals that of the paging group in the rules file.</summary>
+    /// <summary>The evaluation interval of all rules, whatever their group in the rules file says.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private AlertRules _readers = readers ?? rules;
