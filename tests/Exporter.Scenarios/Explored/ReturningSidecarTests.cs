@@ -24,12 +24,12 @@ public sealed class ReturningSidecarTests
         "0 sidecar 1 absent; 0 sidecar 2 absent; 40 kill 1 2; 100 sidecar 3 dark; 250 sidecar 3 heal",
         "QuorumDown"
     )]
-    // Alertmanager returns without a held page, which one sidecar leaves to the others.
+    // Alertmanager returns without the page. The sidecar that was away sees the fault again, and the others stop.
     [InlineData(
         11,
-        "40 failures 100; 130 traffic 0; 200 alertmanager down; 210 sidecar 3 dark; 260 sidecar 3 heal; "
-            + "500 alertmanager up",
-        "AllClientsFail"
+        "40 io 5 hung; 200 alertmanager down; 210 sidecar 3 dark; 260 sidecar 3 heal; 490 sidecar 1 stop; "
+            + "490 sidecar 2 stop; 500 alertmanager up",
+        "DiskHung"
     )]
     // With a login, all sidecars restart at once while the fault lasts.
     [InlineData(
