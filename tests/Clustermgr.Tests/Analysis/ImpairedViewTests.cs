@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
