@@ -81,8 +81,8 @@ internal sealed class SidecarJudge
             select $"{report} of the plain sender on host {host.Key} is lost"
         ).FirstOrDefault();
 
-    /// <summary>While all clients fail and have their page, the page of a further cause waits for a minute. Only a plain
-    /// sender that has missed that outage reports a shorter fault.</summary>
+    /// <summary>While all clients fail and have their page, the page of a further cause waits for a minute. Only a
+    /// plain sender that has missed that outage reports a shorter fault.</summary>
     private bool IsBriefSecondFault(Notified report) =>
         IsMemberFault(report)
         && IsOpen(page => page.Name == "AllClientsFail", report.From)
