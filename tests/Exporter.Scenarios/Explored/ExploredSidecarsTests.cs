@@ -24,8 +24,7 @@ public sealed class ExploredSidecarsTests
     /// <summary>Why each of these seeds has a false or repeated page.</summary>
     private static readonly Dictionary<ulong, string> KnownMistakes = new()
     {
-        [6] = "a sidecar that cannot tell why one access service fails pages beside the page of its proxies",
-        [24] = "the same, by a sidecar that is cut off",
+        [24] = "a sidecar with a login stays cut off, and reopens a page that the others have resolved",
         [900016] = "Alertmanager returns while a sidecar is cut off. It cannot know of the others, and sends in doubt",
         [900192] = "sidecars with a login reach different hold-downs, and the last one reopens the page",
     };

@@ -31,6 +31,12 @@ public sealed class ReturningSidecarTests
             + "490 sidecar 2 stop; 500 alertmanager up",
         "DiskHung"
     )]
+    // The proxies return, and their access service keeps failing.
+    [InlineData(
+        7,
+        "40 service PROXY off z1; 150 process ACCESS stranded z1; 200 service PROXY on z1",
+        "SomeClientsFail. SomeClientsFail"
+    )]
     // With a login, all sidecars restart at once while the fault lasts.
     [InlineData(
         8,

@@ -102,7 +102,13 @@ internal sealed class PageFinder(
     /// about all requests come first, which then stands for both.</summary>
     private IEnumerable<PageCandidate> FindFailingAccess() =>
         from sign in _clients.FindSignsOfServices()
-        select Attribute(sign).Any() ? sign.Waiting(PageTimers.Postponement + ClientPages.SettleTime) : sign;
+        select Attribute(sign).Any() || before.Open.Any(IsAboutDeadProxies)
+            ? sign.Waiting(PageTimers.Postponement + ClientPages.SettleTime)
+            : sign;
+
+    /// <summary>Dead proxies still fail their access services while a fault of a member hides them.</summary>
+    private static bool IsAboutDeadProxies(Page page) =>
+        page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && page.Needs(ConditionKind.ProxiesDown);
 
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
     /// could. One blobnode cannot, unless its IDC has no spare.</summary>
