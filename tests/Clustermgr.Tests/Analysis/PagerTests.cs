@@ -164,6 +164,24 @@ public sealed class PagerTests
         Assert.Equal(counts, new SidecarPages(snapshot).ClearedByPeers.Any());
     }
 
+    /// <summary>A sidecar that has lost its network finds its own access service dead, and later sees it work.
+    /// </summary>
+    [Theory]
+    [InlineData("c:9500", "another:9500", true)]
+    [InlineData("requests", "c:9500", true)]
+    [InlineData("requests", "another:9500", false)]
+    [InlineData("requests through c:9500", "another:9500", false)]
+    public void APageAboutRequestsIsLeftOnlyToAPeerThatMeasuresThem(string subject, string access, bool isLeft)
+    {
+        var snapshot = Of(Rules with { Role = new SidecarWithPeers("c") }, "a", "b", "c") with
+        {
+            Access = new([new(new("http://127.0.0.1:9500"), IsCanary: false)]),
+            Sidecars = CreatePeers([], access),
+        };
+
+        Assert.Equal(isLeft, new SidecarPages(snapshot).GetWitnesses(new(PageKind.AllClientsFail, subject)).Any());
+    }
+
     private static string Play(PageKey key, string phases, bool isRestored = false)
     {
         var restored = new Page(key, Start, TimeSpan.FromMinutes(1), "", "", []);

@@ -16,7 +16,7 @@ public sealed record PageKey(PageKind Kind, PageSubject Subject, string Host = "
     public PageKey(PageKind kind, string label = "", string host = "", string disk = "")
         : this(kind, new PageSubject(label), host, disk) { }
 
-    internal bool IsAboutClients => Kind is PageKind.SomeClientsFail or PageKind.AllClientsFail;
+    private bool IsAboutClients => Kind is PageKind.SomeClientsFail or PageKind.AllClientsFail;
 
     [JsonIgnore]
     public bool IsAboutImpact => IsAboutClients && Subject.Kind is SubjectKind.Requests or SubjectKind.Clients;

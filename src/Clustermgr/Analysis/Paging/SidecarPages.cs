@@ -42,10 +42,11 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
 
     private IEnumerable<SidecarReport> Reports => snapshot.Sidecars.Select(peer => peer.Report).OfType<SidecarReport>();
 
-    /// <summary>Returns the reports of the voting sidecars that would find the fault of a page too.</summary>
+    /// <summary>Returns the reports of the voting sidecars to which this one may leave a page. A peer cannot stand in
+    /// for this sidecar's blindness, or for requests that it does not measure.</summary>
     public IEnumerable<SidecarReport> GetWitnesses(PageKey key) =>
         Reports.Where(report =>
-            key.Kind != PageKind.MonitoringBlind && (!key.IsAboutClients || MeasuresTheSame(report))
+            key.Kind != PageKind.MonitoringBlind && (!key.IsAboutRequests || MeasuresTheSame(report))
         );
 
     /// <summary>While a sidecar is cut off, its QuorumDown also overrules what it infers from the members. Prometheus

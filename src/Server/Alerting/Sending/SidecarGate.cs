@@ -138,8 +138,8 @@ internal sealed class SidecarGate
             _ => Renewal.Regular,
         };
 
-    /// <summary>Whether this sidecar was away since it last saw the fault, and a voting one that looks at the same
-    /// thing was not. The sidecar that has been steady for longest leaves no page to another.</summary>
+    /// <summary>Whether this sidecar was away since it last saw the fault, and a voting one was not. The
+    /// sidecar that has been steady for longest leaves no page to another.</summary>
     private bool IsLeftToSteadyPeer(Page page) =>
         (Snapshot.At - page.LastSeen)?.TotalSeconds is { } unseen
         && unseen > SteadySeconds
