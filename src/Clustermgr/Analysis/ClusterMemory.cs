@@ -25,6 +25,9 @@ public sealed record ClusterMemory
 
     public MemberFault? MemberFault { get; init; }
 
+    /// <inheritdoc cref="MemberAnalysis.HostLastDownAt"/>
+    public DateTimeOffset? MemberHostLastDownAt { get; init; }
+
     /// <summary>By node type and IDC; without the IDCs that have no expired disk.</summary>
     public ImmutableDictionary<(string Type, string Idc), ExpiredCount> ExpiredDisks { get; init; } = [];
 

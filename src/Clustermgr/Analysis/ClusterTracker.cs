@@ -35,6 +35,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             WasPolled = last.Snapshot.PolledOnce,
             Partitioned = last.Raft.Partitioned,
             MemberFault = last.Raft.MemberFault,
+            MemberHostLastDownAt = last.Raft.HostLastDownAt,
             ExpiredDisks = last.Storage.RememberExpiry(),
             StatisticsTerm = last.Snapshot.LastStatistics?.Raft.Term,
             HungDisks = last.Storage.FindHungDisks(last.Paging.IsPagedAsHung),

@@ -43,6 +43,10 @@ public sealed record MemberAnalysis(
     public ImmutableArray<string> Partitioned =>
         [.. Members.Where(member => member.Raft == RaftStanding.Partitioned).Select(member => member.Name)];
 
+    /// <summary>When the host of a member was last unreachable; null if none has been.</summary>
+    public DateTimeOffset? HostLastDownAt =>
+        Members.Any(member => member.IsHostDown) ? Snapshot.At : Memory.MemberHostLastDownAt;
+
     public int MembersUp => Snapshot.Members.Count(member => member.Up);
 
     public static MemberAnalysis Analyze(ClusterSnapshot snapshot, ClusterMemory memory) =>

@@ -2,6 +2,7 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Members;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
@@ -57,7 +58,8 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         var counts = failed.SelectMany(GetPlaces).CountBy(place => place).ToDictionary();
 
         // An unreachable member may only be partitioned, and then loses the heartbeats of hosts that are healthy.
-        var mayLoseHeartbeats = analysis.Raft.Members.Any(member => member.IsHostDown);
+        // When it returns, their next heartbeats must first arrive.
+        var mayLoseHeartbeats = Snapshot.At - analysis.Raft.HostLastDownAt < MemberAnalysis.HeartbeatsWithin;
         return failed
             .GroupBy(host =>
                 Choose(
