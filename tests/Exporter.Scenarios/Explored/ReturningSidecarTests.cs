@@ -53,4 +53,36 @@ public sealed class ReturningSidecarTests
     [Trait(Tier.Name, Tier.Sweeps)]
     public void NoPageIsLostOrSwallowed(int minutes, string steps, string pages) =>
         FailingSidecarTests.AssertPages(minutes, steps, pages);
+
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
+    public void ASidecarThatWasOverruledStillPagesForClientsByItself()
+    {
+        const string Partition =
+            "65 sidecar 1 alone; 348 sidecar 1 heal; 348 sidecar 1 poweroff; 600 sidecar 1 poweron";
+        const string Fault = "620 sidecar 2 stop; 620 sidecar 3 stop; 620 traffic 0; 620 host z1 off; 620 host z2 off";
+
+        using var site = new SidecarSite().Play(1440, $"{Partition}; {Fault}");
+
+        Assert.True(site.Alerts.Exists(alert => alert is { Name: "HostsDown", From: < 800 }), $"{site}");
+        Assert.True(site.Alerts.Exists(alert => alert is { Name: "AllClientsFail", To: null }), $"{site}");
+    }
+
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
+    public void RunningBlobnodesPageOnlyIfTheirHeartbeatsStayAwayAfterAMemberHasReturned()
+    {
+        const string Steps = "40 sidecar 3 cut; 840 sidecar 3 heal; 840 sidecar 3 poweroff; 1200 sidecar 3 poweron";
+        using var site = new SidecarSite().Play(1200, Steps);
+        var wouldPageLater = false;
+
+        for (var now = 1201; now < 1320; now++)
+        {
+            var seen = site.Continue(now, Steps)[1].Analysis;
+            var later = seen.Memory with { MemberHostLastDownAt = seen.Memory.MemberHostLastDownAt?.AddSeconds(-70) };
+            var pages = new ClusterAnalysis(seen.Snapshot, later).Paging.Open;
+            wouldPageLater |= pages.Any(page => page.Key.Kind == PageKind.HostsDown);
+        }
+
+        Assert.True(site.Alerts.TrueForAll(alert => alert.Name != "HostsDown"), $"{site}");
+        Assert.True(wouldPageLater);
+    }
 }

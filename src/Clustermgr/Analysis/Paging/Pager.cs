@@ -25,7 +25,11 @@ internal sealed class Pager(
     private readonly DateTimeOffset _now = analysis.Snapshot.At;
     private readonly PagingSettings _settings = analysis.Snapshot.Settings.Paging;
     private readonly PageEvidence _evidence = new(analysis, sidecar, incidents);
-    private readonly PageTimers _timers = new(before, analysis.Snapshot.At, analysis.Snapshot.Settings.Paging);
+    private readonly PageTimers _timers = new(
+        sidecar.DropOverruledTimers(before),
+        analysis.Snapshot.At,
+        analysis.Snapshot.Settings.Paging
+    );
 
     public PageList Decide()
     {

@@ -54,6 +54,16 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     public bool IsOverruled(PageKey key) =>
         (key.IsInferredFromMembers && snapshot.IsCutOff) || ClearedByPeers.Contains(key.ToLabels());
 
+    /// <summary>If another sidecar sees a quorum, this one was only cut off. The time in which it took clients to fail
+    /// for lack of a quorum then counts for nothing.</summary>
+    internal PageList DropOverruledTimers(PageList pages) =>
+        pages.Open.Any(page => page.Key.Kind == PageKind.QuorumDown && IsOverruled(page.Key))
+            ? pages with
+            {
+                Timers = pages.Timers.RemoveAll(timer => timer.Key.Subject == PageSubject.Clients),
+            }
+            : pages;
+
     /// <summary>An access service on 127.0.0.1 is another one for each sidecar, so pages name it after its host.
     /// </summary>
     internal string NameOwnHost(string text)
