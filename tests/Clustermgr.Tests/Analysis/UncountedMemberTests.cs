@@ -25,10 +25,22 @@ public sealed class UncountedMemberTests
         static StatReading Empty(int index, StatReading reading) => WithoutDisks(reading, volumes: 0);
     }
 
+    [Theory, InlineData(0), InlineData(2)]
+    public void ClusterThatIsInstalledAnewBetweenTwoPollsBecomesQuiet(int leader)
+    {
+        var snapshot = Poll(Poll(Poll(Working(), 5, 6, leader, Empty), 10, 6, leader, Empty), 15, 6, leader, Empty);
+
+        Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.Holds(ConditionKind.MemberUncounted));
+        Assert.Equal(0, snapshot.RecentStatistics!.Blobnodes!.Disks);
+
+        static StatReading Empty(int index, StatReading reading) => WithoutDisks(reading, volumes: 0);
+    }
+
     [Theory]
     [InlineData(0, 0)] // the follower has not received the volumes yet
     [InlineData(0, 100)]
     [InlineData(2, 100)]
+    [InlineData(2, 0)] // the leader has lost its database, and kept its raft log
     public void EmptyMemberOfAWorkingClusterIsNamedAlsoWhileItLeads(int leader, long volumes)
     {
         var snapshot = Poll(Poll(Working(), 5, 6, leader, Read), 10, 6, leader, Read);

@@ -89,13 +89,19 @@ public static class StatUpdates
             : next;
     }
 
-    /// <summary>Volumes, or the leader's statistics, prove that a cluster has disks. A leader has the whole
-    /// log, so a leader without volumes leads a new cluster, to which earlier statistics do not apply.</summary>
+    /// <summary>Volumes, or the leader's statistics, prove that a cluster has disks. If neither the leader nor another
+    /// member has volumes, the cluster is new, and earlier statistics do not apply to it.</summary>
     private static StatReading DropUncountedSpace(ClusterSnapshot snapshot, StatReading reading) =>
         reading.Blobnodes is { Disks: 0, Total: 0, Writable: 0 }
         && (
             reading.Volumes?.Total > 0
-            || (reading.Raft.State != RaftState.Leader && snapshot.RecentStatistics?.Blobnodes?.Writable > 0)
+            || (
+                snapshot.RecentStatistics?.Blobnodes?.Writable > 0
+                && (
+                    reading.Raft.State != RaftState.Leader
+                    || snapshot.Members.Any(member => member is { Up: true, Reading.Volumes.Total: > 0 })
+                )
+            )
         )
             ? reading with
             {
