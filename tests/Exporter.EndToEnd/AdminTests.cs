@@ -117,6 +117,7 @@ public sealed class AdminTests
     [Theory]
     [InlineData("y\n", 0, "sent: 200")]
     [InlineData("n\n", 1, "not sent")]
+    [InlineData("n\u007fy\n", 0, "\b \b")] // Backspace erases on the screen too
     [InlineData("\u0003", 1, "stopped; nothing was sent")] // Ctrl-C
     public async Task AdminCommandAsksForConfirmationOnATerminal(string typed, int expected, string said)
     {

@@ -1,3 +1,5 @@
+using Microsoft.Win32.SafeHandles;
+
 namespace ClustermgrExporter.Terminal;
 
 /// <summary>Wraps the standard streams, so that commands do not use System.Console directly.</summary>
@@ -26,8 +28,15 @@ internal static class ProgramConsole
     public static Func<string, CancellationToken, Task<string?>>? Ask => Console.IsInputRedirected ? null : AskAsync;
 
     /// <summary>Opens stdin for asynchronous reads. Console.In would block the thread, and delay signals until a line
-    /// is typed.</summary>
-    public static StreamReader OpenIn() => new(Console.OpenStandardInput(), Console.InputEncoding);
+    /// is typed. A terminal is read directly, so that it edits the line: without terminfo, Console cannot erase a
+    /// character on the screen.</summary>
+    public static StreamReader OpenIn() =>
+        new(
+            Console.IsInputRedirected || OperatingSystem.IsWindows()
+                ? Console.OpenStandardInput()
+                : new FileStream(new SafeFileHandle(0, ownsHandle: false), FileAccess.Read, bufferSize: 0),
+            Console.InputEncoding
+        );
 
     public static (int Columns, int Lines)? Size()
     {
