@@ -62,6 +62,29 @@ public sealed class HostTests
         Assert.Equal(before, await File.ReadAllTextAsync(file, Ct));
     }
 
+    [Fact]
+    public async Task DashboardsAreWrittenToSharedMemoryAndThroughALinkWithoutTarget()
+    {
+        Assert.SkipUnless(Directory.Exists("/dev/shm"), "there is no /dev/shm");
+        using var folder = new TempFolder();
+        var output = Directory.CreateDirectory($"/dev/shm/{Path.GetFileName(folder.Path)}");
+        try
+        {
+            var target = Path.Combine(folder.Path, "cluster.json");
+            File.CreateSymbolicLink(Path.Combine(output.FullName, "cluster.json"), target);
+
+            var (exit, _, error) = await ExporterProcess.RunAsync(["dashboards", $"--output={output.FullName}"], Ct);
+
+            Assert.True(exit == 0, error);
+            Assert.NotEmpty(await File.ReadAllTextAsync(target, Ct));
+            Assert.NotEmpty(await File.ReadAllTextAsync(Path.Combine(output.FullName, "fleet.json"), Ct));
+        }
+        finally
+        {
+            output.Delete(recursive: true);
+        }
+    }
+
     [Theory, InlineData("version -o json"), InlineData("rules"), InlineData("dashboards cluster")]
     public async Task OutputForProgramsHasNoEscapeSequenceOnATerminal(string arguments)
     {

@@ -30,9 +30,12 @@ internal static class AtomicFile
         }
     }
 
-    /// <summary>Also true for /dev/stdout, which is a link to a terminal, a file, or a pipe in /proc.</summary>
+    /// <summary>Also true for /dev/stdout, which is a link to a terminal, a file, or a pipe in /proc.
+    /// /dev/shm holds ordinary files.</summary>
     public static bool IsDevice(string path) =>
-        ((string[])[path, Resolve(path)]).Any(name => Path.GetFullPath(name).Split('/') is ["", "dev" or "proc", ..]);
+        ((string[])[path, Resolve(path)]).Any(name =>
+            Path.GetFullPath(name).Split('/') is ["", "dev" or "proc", not "shm", ..]
+        );
 
     private static string Resolve(string path) =>
         File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path : path;

@@ -63,7 +63,8 @@ internal static class OutputFile
                 ? new(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite, 0, FileOptions.WriteThrough)
                 : null;
         }
-        catch (UnauthorizedAccessException)
+        // File.Exists is also true for a symbolic link whose target is missing.
+        catch (Exception e) when (e is UnauthorizedAccessException or FileNotFoundException)
         {
             return null;
         }
