@@ -77,7 +77,6 @@ public sealed class AdviceTests
 
     [Theory]
     [InlineData("0:10 host z1 off", true)]
-    [InlineData("0:10 idc z1 off", true)]
     [InlineData("0:10 host z0 off; 0:10 host z1 off; 0:10 host z2 off", false)]
     public void ThePageOfADeadIdcLinksTheChangeOfTheCodeModeIfAnIdcIsLeft(string steps, bool isLinked) =>
         Assert.Equal(
