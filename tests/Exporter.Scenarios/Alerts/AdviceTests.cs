@@ -87,6 +87,16 @@ public sealed class AdviceTests
         );
 
     [Fact]
+    public void TheLinkToTheCodeModeDisplacesNoStepFromADescription() =>
+        Assert.Contains(
+            "Check power and network in z0, z1. Start the blobnodes",
+            Play("5:00", "0:40 idc z0 off; 0:40 idc z1 off")
+                .Incidents.Single(incident => incident.Cause == "idc_down")
+                .Describe([]),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void RemovedMemberIsNotBlamedForAnExpiredHost() =>
         Assert.Equal(
             "StartBlobnodes 10.1.0.1:8889",

@@ -28,13 +28,8 @@ public sealed class RecoveryTests : SimulatedPolling
 
         var idc = Analysis.Incidents.Single(incident => incident.Cause == "idc_down");
         Assert.Equal(
-            [
-                RemediationAction.RestoreIdc,
-                RemediationAction.ChangeCodeMode,
-                RemediationAction.Wait,
-                RemediationAction.StartBlobnodes,
-            ],
-            idc.Remediation.Take(4).Select(step => step.Action)
+            [RemediationAction.RestoreIdc, RemediationAction.Wait, RemediationAction.StartBlobnodes],
+            idc.Remediation.Take(3).Select(step => step.Action)
         );
     }
 

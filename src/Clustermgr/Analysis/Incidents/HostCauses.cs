@@ -35,7 +35,7 @@ internal static class HostCauses
         var left = analysis.Services.Hosts.Get(ServiceRecord.Blobnode).Select(host => host.Idc).Except(dead).Count();
         RemediationStep[] changeMode =
             left > 0 && left < analysis.Snapshot.WidestCodeMode?.Azs
-                ? [new(RemediationAction.ChangeCodeMode, dead)]
+                ? [new(RemediationAction.ChangeCodeMode, dead) { IsFallback = true }]
                 : [];
         return
         [
@@ -45,8 +45,8 @@ internal static class HostCauses
                     ?
                     [
                         new(RemediationAction.RestoreIdc, dead),
-                        .. changeMode,
                         .. Revive(analysis, hosts.Select(host => host with { Liveness = Liveness.Down })),
+                        .. changeMode,
                     ]
                     : [.. Revive(analysis, hosts), .. changeMode]
             )

@@ -124,6 +124,8 @@ public sealed record Incident(
             Also is null ? Risk?.ToString() : $"Also, {Also}.",
             .. Instructions.Where(step => !step.CanWait).Select(step => $"{step}"),
             Also is null ? null : Risk?.ToString(),
+            // This fallback restores writes, so it gets the room that is left.
+            Remediation.FirstOrDefault(step => step.Action == RemediationAction.ChangeCodeMode)?.ToString(),
         ];
         var head = Join([.. lead.OfType<string>()], MaxDescription - never.Sum(sentence => $" {sentence}".Length));
         return Join([head, .. never, .. details.Where(IsNew)]);
