@@ -110,6 +110,17 @@ public sealed class WordsTests
         );
     }
 
+    [Fact]
+    public void FailuresFromBeforeARestartAreNotBlamedOnProxies()
+    {
+        Play(150, "0 traffic 10; 30 failures 100; 120 exporters resume");
+
+        Assert.DoesNotContain(
+            _seen.Values.Select(analysis => $"{analysis.Clients.Shown.Writes?.Reason}"),
+            reason => reason.Contains("proxy", StringComparison.Ordinal)
+        );
+    }
+
     private void Play(int seconds, string steps) =>
         IncidentRun.Play(
             IncidentTable

@@ -171,6 +171,7 @@ public sealed record ClientAnalysis(
                 {
                     Obstacle = WriteObstacle.Requests,
                     Where = [],
+                    LacksProxy = true,
                 }
                 : answer;
     }

@@ -26,6 +26,10 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// <summary>Whether no request fails now, and the answer only waits to see whether failures return.</summary>
     internal bool HasRecovered { get; init; }
 
+    /// <summary>Whether an IDC has no working proxy, although the obstacle is that requests fail elsewhere too.
+    /// </summary>
+    internal bool LacksProxy { get; init; }
+
     /// <summary>True for reads without a proxy, which work for the volumes that an access service has cached.</summary>
     internal bool NeedsCache { get; init; }
 
@@ -66,7 +70,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
         {
             { HasRecovered: true } => Messages.FailuresReturn,
             // Only writes have failed elsewhere too, so the dead proxies alone put these requests at risk.
-            { Obstacle: WriteObstacle.Requests, Failing.IsEmpty: true } => Messages.AllProxiesOffline,
+            { LacksProxy: true, Failing.IsEmpty: true } => Messages.AllProxiesOffline,
             _ => Message.Verbatim(Errors),
         };
 
