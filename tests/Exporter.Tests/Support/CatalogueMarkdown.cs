@@ -3,32 +3,6 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>Generates docs/metrics.md from the metric catalogue.</summary>
 internal static class CatalogueMarkdown
 {
-    /// <summary>The gauges that most users look for, without their prefix.</summary>
-    private static readonly string[] Essentials =
-    [
-        "up",
-        "raft_state",
-        "raft_has_leader",
-        "raft_term",
-        "raft_commit_index",
-        "raft_applied_index",
-        "raft_peer_active",
-        "raft_peer_lag_entries",
-        "cluster_quorum_margin",
-        "space_total_bytes",
-        "space_used_bytes",
-        "space_free_bytes",
-        "space_writable_bytes",
-        "disks",
-        "disks_out_of_service",
-        "volumes",
-        "volumes_allocatable",
-        "volumes_degraded",
-        "worst_volume_units_left",
-        "task_switch",
-        "cluster_can_write",
-    ];
-
     /// <summary>Notes that many families share. Each stands once above the table of those families.</summary>
     private static readonly string[] SharedNotes =
     [
@@ -51,14 +25,9 @@ internal static class CatalogueMarkdown
     /// <param name="exporterSeries">The metrics about the exporter itself.</param>
     public static void Write(TextWriter to, IEnumerable<Family> exporterSeries)
     {
-        to.Write("# Metrics\n\n## The main gauges\n\n| series | meaning |\n|---|---|\n");
-        foreach (var name in Essentials)
-        {
-            var family = Catalogue.Families.Single(family => family.Name == $"clustermgr_{name}");
-            to.Write($"| {family.Name} | {Cell(family.Help)} |\n");
-        }
         to.Write(
             """
+            # Metrics
 
             ## How to read the reference
 
