@@ -234,7 +234,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
             return new(result.Warnings, result.Errors);
         }
         var isFileEmpty = config.Clusters.IsEmpty && config.Share is not { Clusters: > 0 };
-        if (isFileEmpty && !_config.Clusters.IsEmpty)
+        if (isFileEmpty && _config.Clusters.Any(cluster => !config.RetiredClusters.Contains(cluster.Name)))
         {
             return new(
                 result.Warnings,

@@ -37,6 +37,20 @@ public sealed class RunningExporterTests
         );
     }
 
+    [Theory]
+    [InlineData("a b", 0)]
+    [InlineData("a", 2)]
+    [InlineData("other", 2)]
+    public async Task ReloadRemovesTheLastClustersOnlyIfAllAreRetired(string retired, int left)
+    {
+        await using var running = await StartAsync("a", "b");
+        var empty = Config() with { RetiredClusters = [.. retired.Split(' ')] };
+
+        await Bounded(running.ReloadAsync(() => new ConfigResult(empty, [], [])));
+
+        Assert.Equal(left, running.Registry.Clusters.Count());
+    }
+
     [Fact]
     public async Task ReloadWarnsWhenTheFileDescriptorLimitIsTooLow()
     {
