@@ -31,6 +31,16 @@ public sealed class ReturningSidecarTests
             + "490 sidecar 2 stop; 500 alertmanager up",
         "DiskHung"
     )]
+    // The only sidecar holds a restored page, and reaches Alertmanager only now and then.
+    [InlineData(
+        14,
+        "0 sidecar 1 absent; 0 sidecar 2 absent; 40 failures 100; 130 traffic 0; 200 sidecar 3 stop; "
+            + "210 sidecar 3 start; 240 sidecar 3 no-alertmanager; 310 sidecar 3 heal; 340 sidecar 3 no-alertmanager; "
+            + "410 sidecar 3 heal; 440 sidecar 3 no-alertmanager; 510 sidecar 3 heal; 540 sidecar 3 no-alertmanager; "
+            + "610 sidecar 3 heal; 640 sidecar 3 no-alertmanager; 710 sidecar 3 heal; 740 sidecar 3 no-alertmanager; "
+            + "810 sidecar 3 heal",
+        "AllClientsFail"
+    )]
     // The proxies return, and their access service keeps failing.
     [InlineData(
         7,

@@ -48,6 +48,8 @@ internal sealed class SidecarGate
 
     private ClusterSnapshot Snapshot => _view!.Snapshot;
 
+    private bool IsAlone => Snapshot.Sidecars.All(peer => peer.State == SidecarState.NeverSeen);
+
     private bool LacksVotes => Snapshot.Sidecars.Any(peer => peer.State == SidecarState.WithoutVote);
 
     /// <param name="now">The monotonic time in seconds.</param>
@@ -134,7 +136,7 @@ internal sealed class SidecarGate
         {
             { State: PageState.Recovering, LastSeen: null } when LacksVotes => Renewal.None,
             { State: PageState.Recovering } or { IsProven: false } when LacksVotes => Renewal.Late,
-            _ when _phase != Phase.Steady && !MayOpen(page) => Renewal.Late,
+            _ when _phase != Phase.Steady && !MayOpen(page) && !IsAlone => Renewal.Late,
             _ => Renewal.Regular,
         };
 
