@@ -78,6 +78,19 @@ public sealed class ReturningSidecarTests
     }
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
+    public void ARealLossOfTheQuorumCountsTowardThePageAboutClients()
+    {
+        const string Steps =
+            "0 traffic 0; 40 sidecar 1 poweroff; 40 sidecar 2 poweroff; 60 host z1 off; 60 host z2 off; "
+            + "500 sidecar 1 poweron; 500 sidecar 2 poweron";
+
+        using var site = new SidecarSite().Play(840, Steps);
+
+        Assert.True(site.Alerts.Exists(alert => alert is { Name: "HostsDown", From: < 600 }), $"{site}");
+        Assert.True(site.Alerts.Exists(alert => alert.Name == "AllClientsFail"), $"{site}");
+    }
+
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void RunningBlobnodesPageOnlyIfTheirHeartbeatsStayAwayAfterAMemberHasReturned()
     {
         const string Steps = "40 sidecar 3 cut; 840 sidecar 3 heal; 840 sidecar 3 poweroff; 1200 sidecar 3 poweron";

@@ -54,10 +54,10 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     public bool IsOverruled(PageKey key) =>
         (key.IsInferredFromMembers && snapshot.IsCutOff) || ClearedByPeers.Contains(key.ToLabels());
 
-    /// <summary>If another sidecar sees a quorum, this one was only cut off. The time in which it took clients to fail
-    /// for lack of a quorum then counts for nothing.</summary>
+    /// <summary>If another sidecar sees a quorum before this one does, this one was only cut off. The time in which it
+    /// took clients to fail for lack of a quorum then counts for nothing.</summary>
     internal PageList DropOverruledTimers(PageList pages) =>
-        pages.Open.Any(page => page.Key.Kind == PageKind.QuorumDown && IsOverruled(page.Key))
+        pages.Open.Any(page => page is { Key.Kind: PageKind.QuorumDown, GoneSince: null } && IsOverruled(page.Key))
             ? pages with
             {
                 Timers = pages.Timers.RemoveAll(timer => timer.Key.Subject == PageSubject.Clients),
