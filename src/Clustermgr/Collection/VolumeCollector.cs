@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Collection;
@@ -9,9 +10,26 @@ public sealed class VolumeCollector(ClusterCollector cluster)
     /// while clients may have no volume to write to.</summary>
     private const int RecentBatches = 50;
 
+    private static readonly TimeSpan MaxWaitForProbes = TimeSpan.FromMinutes(1);
+
+    /// <summary>The first scan waits until each blobnode was probed. Before that, it would count the units that are
+    /// being compacted as missing, and its result would stay for a whole interval.</summary>
+    private bool AwaitsFirstProbes =>
+        cluster.Probes is not null
+        && cluster.State.Snapshot is { VolumeScan: null, Hosts: var hosts }
+        && (
+            !hosts.ListedAt.ContainsKey(ServiceRecord.Blobnode)
+            || hosts.All.Any(host => host is { IsBlobnode: true, Probes.Last: null })
+        );
+
     /// <summary>Scans all volumes into the snapshot. Returns false if the scan was aborted.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
+        var deadline = cluster.Clock.Now + MaxWaitForProbes;
+        while (AwaitsFirstProbes && cluster.Clock.Now < deadline)
+        {
+            await cluster.Clock.DelayAsync(TimeSpan.FromSeconds(1), ct);
+        }
         var scanner = CreateScanner(units: false, ScanShare.Background);
         if (await scanner.ScanAsync(null, ct) is not { } scan)
         {

@@ -99,6 +99,16 @@ public sealed class BusyClusterTests : IDisposable
         Assert.Contains("""of="data",left="6"} 100""", _exporter!.Metrics, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData("firewall drop"), InlineData("host z0 off")]
+    public void TheFirstScanDoesNotWaitForBlobnodesToAnswer(string fault)
+    {
+        Do(fault);
+        Start();
+        Run(20);
+
+        Assert.NotEqual(0, Analysis.Snapshot.VolumeScan!.Degraded);
+    }
+
     [Fact]
     public void OneLostBlobIsRememberedForADayEvenAcrossARestart()
     {

@@ -87,6 +87,17 @@ public sealed class VolumeRiskTests : SimulatedPolling
     }
 
     [Fact]
+    public void TheFirstScanWaitsAMinuteAtMostForTheListOfBlobnodes()
+    {
+        Start(new(), scans: true, instead: path => path.StartsWith("/service/", StringComparison.Ordinal) ? "x" : null);
+
+        Polled.Run(40);
+
+        Assert.Empty(Analysis.Snapshot.Hosts.All);
+        Assert.Equal(100, Analysis.Snapshot.VolumeScan!.Volumes);
+    }
+
+    [Fact]
     public void WorstCaseBoundDoesNotPageAndBecomesExactOnceVolumesCanBeListed()
     {
         // With EC12P4, the four units that a volume loses with an IDC would use up its parity.
