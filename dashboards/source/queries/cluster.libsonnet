@@ -135,13 +135,15 @@ local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [tot
 
   // In the query of a timeline, the first case that applies gives the number of the state.
   local inRole(states) = 'clustermgr_raft_state{cluster="$cluster",member=~"$member",state%s}' % states,
+  local scrapes = 'count_over_time(clustermgr_up{cluster="$cluster"}[$__interval])',
   membersOverTime: |||
-    0 * (max by (member) %(up)s == 0)
+    # Only an exporter that ran throughout the step can overrule one that saw the member down.
+    0 * (min by (member) %(up)s == 0) unless on (member) (
+      %(up)s == 1 and (%(missedNoScrape)s) and clustermgr_up{cluster="$cluster"} offset $__interval
+    )
     # A host that fails takes its sidecar along. Believe the other sidecars if the member's own has missed scrapes in
     # this step. If it has not, the other sidecar is the one that was partitioned.
-    or 0 * (max by (member) %(upForOthers)s == 0) unless on (member) (
-      clustermgr_up{cluster="$cluster"} unless %(scrapes)s < on () group_left () max(%(scrapes)s) - 1
-    )
+    or 0 * (max by (member) %(upForOthers)s == 0) unless on (member) (%(missedNoScrape)s)
     or 3 * max by (member) (%(candidate)s == 1)
     or 4 * max by (member) (%(unknown)s == 1)
     or max by (member) (%(leader)s == 1)
@@ -149,7 +151,8 @@ local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [tot
   ||| % {
     up: lowest('clustermgr_up{cluster="$cluster",member=~"$member"}'),
     upForOthers: lowest('clustermgr_other_member_up{cluster="$cluster",member=~"$member"}'),
-    scrapes: 'count_over_time(clustermgr_up{cluster="$cluster"}[$__interval])',
+    missedNoScrape: 'clustermgr_up{cluster="$cluster"} unless %(scrapes)s < on () group_left () max(%(scrapes)s) - 1'
+                    % { scrapes: scrapes },
     candidate: highest(inRole('=~"candidate|pre_candidate"')),
     unknown: highest(inRole('="unknown"')),
     leader: inRole('="leader"'),

@@ -98,6 +98,39 @@ public sealed class LongRangeTests
         Assert.Equal(state, await EvaluateAsync("cluster/Members over time/A", step, input));
     }
 
+    /// <summary>Two central exporters, with a character for each minute: the member is up (1) or down (0) for that
+    /// exporter, or the exporter does not run.</summary>
+    [Theory]
+    [InlineData("11111111---", "--------001", "10m", 0)] // a pod is replaced before the fault
+    [InlineData("100--------", "---11111111", "10m", 0)] // or after it
+    [InlineData("1111---1111", "11110001111", "10m", 0)] // one exporter shares the member's host
+    [InlineData("11111111111", "11110001111", "10m", 2)] // one exporter is partitioned
+    [InlineData("11111111111", "00000000000", "5s", 2)]
+    [InlineData("11111------", "-----111111", "10m", 2)]
+    public async Task OnlyAnExporterThatRanThroughoutAStepHidesAMemberThatAnotherSawDown(
+        string first,
+        string second,
+        string step,
+        int state
+    )
+    {
+        var input = Record(minute => [.. Report("a", first[minute]), .. Report("b", second[minute])]);
+
+        Assert.Equal(state, await EvaluateAsync("cluster/Members over time/A", step, input));
+
+        static KeyValuePair<string, string>[] Report(string exporter, char seen) =>
+            seen switch
+            {
+                '1' =>
+                [
+                    Sample("up", $"instance={exporter},member=m", 1),
+                    Sample("raft_state", $"instance={exporter},member=m,state=follower", 1),
+                ],
+                '0' => [Sample("up", $"instance={exporter},member=m", 0)],
+                _ => [],
+            };
+    }
+
     [Fact]
     public async Task ALeaderThatDiedWithinAStepIsShownAsAPeerWithoutContact()
     {
