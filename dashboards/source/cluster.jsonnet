@@ -274,8 +274,8 @@ local space = d.row('Space, disks and volumes', id=29, collapsed=false, panels=[
   },
   p.countGraph('Unusable disks', id=35, w=8, h=7) {
     help: 'Disks by state; a disk can be in several. Expired disks send no heartbeat, and clustermgr still counts them
-      as available: they are not repaired until somebody sets them to broken. A peak between two points shows for one
-      IDC only. Normal: 0 of each.',
+      as available: they are not repaired until somebody sets them to broken. A peak between two points can show too
+      low. Normal: 0 of each.',
     queries: [p.query(q.unusableDisks, '{{state}}')],
     overrides: [
       p.line('broken', 'red'),
