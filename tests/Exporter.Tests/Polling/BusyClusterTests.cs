@@ -99,6 +99,16 @@ public sealed class BusyClusterTests : IDisposable
         Assert.Contains("""of="data",left="6"} 100""", _exporter!.Metrics, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void TheFirstScanCountsNoCompactedUnitIfABlobnodeAnswersLate()
+    {
+        Do("process 1 slow");
+        Start();
+        Run(20);
+
+        Assert.Equal(0, Analysis.Snapshot.VolumeScan!.Degraded);
+    }
+
     [Theory, InlineData("firewall drop"), InlineData("host z0 off")]
     public void TheFirstScanDoesNotWaitForBlobnodesToAnswer(string fault)
     {
