@@ -55,6 +55,24 @@ public sealed class UncountedMemberTests
             index == 2 ? WithoutDisks(reading, volumes) : WithDisks(reading);
     }
 
+    [Fact]
+    public void EmptyLeaderIsNamedAgainOnceTheOtherMembersAnswer()
+    {
+        var alone = Poll(Working(), 5, 6, 2, Read)
+            .Fails(0, Outcome.Timeout, 10, 1)
+            .Fails(1, Outcome.Timeout, 10, 1)
+            .Says(2, Read(2, Leader(3, 6, [1, 2, 3])), 10);
+
+        var analysis = ClusterAnalysis.FromSnapshot(Poll(Poll(alone, 15, 6, 2, Read), 20, 6, 2, Read));
+
+        Assert.Equal("c", Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberUncounted)).Subject.Member);
+        Assert.Contains(analysis.Incidents, incident => incident.Cause == "member_uncounted");
+        Assert.Null(analysis.Snapshot.Members[2].Reading!.Blobnodes);
+
+        static StatReading Read(int index, StatReading reading) =>
+            index == 2 ? WithoutDisks(reading, volumes: 0) : WithDisks(reading);
+    }
+
     private static ClusterSnapshot Working() => Poll(Of("a", "b", "c"), 0, 5, 0, (_, reading) => WithDisks(reading));
 
     private static ClusterSnapshot Poll(

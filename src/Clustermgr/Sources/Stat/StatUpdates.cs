@@ -96,11 +96,9 @@ public static class StatUpdates
         && (
             reading.Volumes?.Total > 0
             || (
-                snapshot.RecentStatistics?.Blobnodes?.Writable > 0
-                && (
-                    reading.Raft.State != RaftState.Leader
-                    || snapshot.Members.Any(member => member is { Up: true, Reading.Volumes.Total: > 0 })
-                )
+                reading.Raft.State == RaftState.Leader
+                    ? snapshot.Members.Any(member => member is { Up: true, Reading.Volumes.Total: > 0 })
+                    : snapshot.RecentStatistics?.Blobnodes?.Writable > 0
             )
         )
             ? reading with
