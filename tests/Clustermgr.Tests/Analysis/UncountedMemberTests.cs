@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
@@ -68,9 +69,22 @@ public sealed class UncountedMemberTests
         Assert.Equal("c", Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberUncounted)).Subject.Member);
         Assert.Contains(analysis.Incidents, incident => incident.Cause == "member_uncounted");
         Assert.Null(analysis.Snapshot.Members[2].Reading!.Blobnodes);
+        Assert.Equal(8, analysis.Snapshot.RecentStatistics!.Blobnodes!.Disks);
 
         static StatReading Read(int index, StatReading reading) =>
             index == 2 ? WithoutDisks(reading, volumes: 0) : WithDisks(reading);
+    }
+
+    [Fact]
+    public void ASidecarWithoutPeersDoesNotTakeItsEmptyLeaderForANewCluster()
+    {
+        var (leader, snapshot) = (Leader(1, 5, [1, 2, 3]), Of("a"));
+        snapshot = snapshot with { Settings = snapshot.Settings with { Role = new LoneSidecar() } };
+        var empty = WithoutDisks(leader, volumes: 0);
+
+        snapshot = snapshot.Says(0, WithDisks(leader), 0).Says(0, empty, 5).Says(0, empty, 10).Says(0, empty, 15);
+
+        Assert.True(snapshot.Members[0].Reading!.IsUncounted);
     }
 
     private static ClusterSnapshot Working() => Poll(Of("a", "b", "c"), 0, 5, 0, (_, reading) => WithDisks(reading));

@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 
 namespace Clustermgr.Sources.Stat;
 
@@ -89,17 +90,21 @@ public static class StatUpdates
             : next;
     }
 
-    /// <summary>Volumes, or the leader's statistics, prove that a cluster has disks. If neither the leader nor another
-    /// member has volumes, the cluster is new, and earlier statistics do not apply to it.</summary>
+    /// <summary>A cluster was installed anew if its leader has no volumes, and each other member answers the same. A
+    /// sidecar that reads only its own member cannot tell.</summary>
+    private static bool IsNew(ClusterSnapshot snapshot, StatReading reading) =>
+        reading.Raft.State == RaftState.Leader
+        && snapshot.Settings.Role is not LoneSidecar
+        && snapshot.Members.All(member =>
+            member.NodeId == reading.Raft.NodeId || member is { Up: true, Reading.Volumes: not { Total: > 0 } }
+        );
+
+    /// <summary>Volumes, or the leader's earlier statistics, prove that a cluster has disks.</summary>
     private static StatReading DropUncountedSpace(ClusterSnapshot snapshot, StatReading reading) =>
         reading.Blobnodes is { Disks: 0, Total: 0, Writable: 0 }
         && (
             reading.Volumes?.Total > 0
-            || (
-                reading.Raft.State == RaftState.Leader
-                    ? snapshot.Members.Any(member => member is { Up: true, Reading.Volumes.Total: > 0 })
-                    : snapshot.RecentStatistics?.Blobnodes?.Writable > 0
-            )
+            || (snapshot.RecentStatistics?.Blobnodes?.Writable > 0 && !IsNew(snapshot, reading))
         )
             ? reading with
             {
