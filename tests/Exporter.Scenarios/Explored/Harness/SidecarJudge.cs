@@ -15,6 +15,9 @@ internal sealed class SidecarJudge
     /// <summary>A page may open this many seconds after its fault.</summary>
     private const int Grace = 45;
 
+    /// <summary>A sidecar that was dark pages for a fault that it still sees after this many seconds.</summary>
+    private const int Recheck = 40;
+
     /// <summary>A page that no sidecar renews has ended after this many seconds.</summary>
     private const int Expiry = 250;
 
@@ -69,7 +72,7 @@ internal sealed class SidecarJudge
             from host in _plain
             from report in host.Value
             let names = FindFaultNamedBy(report)
-            where names is not null && !IsBriefSecondFault(report)
+            where names is not null && !IsBriefSecondFault(report) && !EndsDuringRecheck(host.Key, report)
             let deadline = report.From + MaxLag
             where !IsNotified(names, report.From, deadline)
             // A sidecar that is cut off sends QuorumDown in place of the pages that it cannot vouch for.
@@ -87,6 +90,18 @@ internal sealed class SidecarJudge
         IsMemberFault(report)
         && IsOpen(page => page.Name == "AllClientsFail", report.From)
         && _incident.Faults.Where(fault => fault.IsNamedBy(report)).All(fault => fault.To - fault.From < 60);
+
+    /// <summary>A sidecar that was dark cannot tell a fault from its own darkness, and looks again before it pages.
+    /// </summary>
+    private bool EndsDuringRecheck(int node, Notified report) =>
+        _incident.OfHosts.Exists(dark =>
+            dark is { Kind: "dark", Nodes: [var host] }
+            && host == node
+            && dark.To <= report.From
+            && _incident.OfCluster.Exists(fault =>
+                fault.IsNamedBy(report) && fault.To > report.From && fault.To < dark.To + Recheck
+            )
+        );
 
     /// <summary>Returns a test for the pages about the fault that a report names; null for a false report.</summary>
     private Func<Notified, bool>? FindFaultNamedBy(Notified report) =>
@@ -156,7 +171,7 @@ internal sealed class SidecarJudge
             // The page of a cause postpones the page about clients, which counts failures anew after it.
             "AllClientsFail" => IsOpen(IsMemberFault, now) || IsOpen(IsMemberFault, now - Grace),
             // A faulty member hides dead hosts for a while.
-            "HostsDown" => IsOpen(IsMemberFault, now) && IsOpen(fault.IsNamedBy, now + 60),
+            "HostsDown" => IsOpen(IsMemberFault, now) && (IsOpen(fault.IsNamedBy, now + 60) || fault.To < now + 60),
             _ => false,
         };
 
