@@ -102,7 +102,7 @@ internal sealed class PageFinder(
     /// about all requests come first, which then stands for both.</summary>
     private IEnumerable<PageCandidate> FindFailingAccess() =>
         from sign in _clients.FindSignsOfServices()
-        select Attribute(sign).Any() || before.Open.Any(IsAboutDeadProxies)
+        select Attribute(sign).Any() || analysis.Holds(ConditionKind.ProxiesDown) || before.Open.Any(IsAboutDeadProxies)
             ? sign.Waiting(PageTimers.Postponement + ClientPages.SettleTime)
             : sign;
 
