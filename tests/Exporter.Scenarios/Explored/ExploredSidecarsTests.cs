@@ -20,7 +20,7 @@ public sealed class ExploredSidecarsTests
 
     /// <summary>The seeds that always run, with those that have a known mistake.</summary>
     private const string FixedSeeds =
-        "1-30,6224,900044,900057,900139,900155,960051,960060,1799051163,1799051169,1799051171";
+        "1-30,6224,900044,900057,900139,900155,960051,960060,970090,970103,970179,970394,1799051163,1799051169,1799051171";
 
     /// <summary>Why each of these seeds has a false or repeated page.</summary>
     private static readonly Dictionary<ulong, string> KnownMistakes = new()

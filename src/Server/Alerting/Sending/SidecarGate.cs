@@ -129,22 +129,26 @@ internal sealed class SidecarGate
         );
 
     /// <summary>A renewal reopens an alert that another sidecar has resolved. So it is put off while the votes are
-    /// unread after an absence, or a sidecar has no vote. That sidecar itself renews a fault that it still sees.
-    /// </summary>
+    /// unread after an absence, a sidecar has no vote, or a restored page has not shown its fault. A sidecar that
+    /// still sees the fault renews it.</summary>
     public Renewal GetRenewal(Page page) =>
         page switch
         {
+            _ when IsAlone => Renewal.Regular,
             { State: PageState.Recovering, LastSeen: null } when LacksVotes => Renewal.None,
+            { State: PageState.Recovering or PageState.Paused, LastSeen: null } => Renewal.Late,
             { State: PageState.Recovering } or { IsProven: false } when LacksVotes => Renewal.Late,
-            _ when _phase != Phase.Steady && !MayOpen(page) && !IsAlone => Renewal.Late,
+            _ when _phase != Phase.Steady && !MayOpen(page) => Renewal.Late,
             _ => Renewal.Regular,
         };
 
-    /// <summary>Whether this sidecar was away since it last saw the fault, and a voting one was not. The
-    /// sidecar that has been steady for longest leaves no page to another.</summary>
+    /// <summary>Whether this sidecar was away since it last saw the fault, and a voting one was not. What it saw while
+    /// it looked again may have been left from its absence. The sidecar that has been steady for longest leaves no
+    /// page to another.</summary>
     private bool IsLeftToSteadyPeer(Page page) =>
-        (Snapshot.At - page.LastSeen)?.TotalSeconds is { } unseen
-        && unseen > SteadySeconds
+        page.State != PageState.Firing
+        && (Snapshot.At - page.LastSeen)?.TotalSeconds is { } unseen
+        && unseen + LookAgainSeconds > SteadySeconds
         && _view!.GetWitnesses(page.Key).Any(peer => peer.SteadySeconds > unseen + LookAgainSeconds);
 
     private static bool Sends(SidecarRecord peer, AlertMessage alert) =>

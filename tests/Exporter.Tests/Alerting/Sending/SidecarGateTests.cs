@@ -52,7 +52,7 @@ public sealed class SidecarGateTests
     [InlineData("cc..........l", 600, PageKind.DiskHung, '+')]
     [InlineData("cc..........p", 600, PageKind.DiskHung, '+')]
     [InlineData("cc...........", 600, PageKind.MonitoringBlind, '+')]
-    [InlineData(".............", 600, PageKind.DiskHung, '+')]
+    [InlineData("................", 600, PageKind.DiskHung, '+')]
     public void APageThatWasSeenBeforeAnAbsenceIsLeftToAPeerThatStayed(
         string network,
         int? peerSteadySeconds,
@@ -65,13 +65,36 @@ public sealed class SidecarGateTests
         Assert.Equal(opens, Play(network, gate => gate.MayOpen(page), peerSteadySeconds: peerSteadySeconds)[^1]);
     }
 
+    /// <summary>The sidecar was last cut off 110 s ago.</summary>
+    [Theory]
+    [InlineData(PageState.Recovering, 90, '-')]
+    [InlineData(PageState.Recovering, 70, '+')]
+    [InlineData(PageState.Firing, 90, '+')]
+    public void AFaultThatWasSeenOnlyJustAfterAnAbsenceIsLeftToAPeerToo(PageState state, int unseen, char opens)
+    {
+        var page = CreatePage(state) with { LastSeen = Healthy().At.AddSeconds(-unseen) };
+
+        Assert.Equal(opens, Play("cc...........", gate => gate.MayOpen(page), peerSteadySeconds: 600)[^1]);
+    }
+
+    [Theory]
+    [InlineData(PageState.Recovering, "Late")]
+    [InlineData(PageState.Paused, "Late")]
+    [InlineData(PageState.Held, "Regular")]
+    public void ARestoredPageIsRenewedEveryMinuteOnlyWhileItsFaultMayLast(PageState state, string renewal) =>
+        Assert.Equal("++", Play("..", gate => $"{gate.GetRenewal(CreatePage(state))}" == renewal));
+
     /// <param name="regular">"+" where the alert is renewed every minute.</param>
     [Theory]
     [InlineData(PageState.Firing, ".ddd......", "++-----+++")]
     [InlineData(PageState.Held, "..ll", "++++")]
     [InlineData(PageState.Recovering, "..ll", "++--")]
-    public void ARenewalIsPutOffWhileItCouldReopenAPage(PageState state, string network, string regular) =>
-        Assert.Equal(regular, Play(network, gate => gate.GetRenewal(CreatePage(state)) == Renewal.Regular));
+    public void ARenewalIsPutOffWhileItCouldReopenAPage(PageState state, string network, string regular)
+    {
+        var page = CreatePage(state) with { LastSeen = Healthy().At };
+
+        Assert.Equal(regular, Play(network, gate => gate.GetRenewal(page) == Renewal.Regular));
+    }
 
     [Fact]
     public void ASecondBlackoutBeginsANewWaitIfNoPageWasWaiting() =>
