@@ -1,4 +1,3 @@
-using Clustermgr.Configuration;
 using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
@@ -76,10 +75,9 @@ public sealed class UncountedMemberTests
     }
 
     [Fact]
-    public void ASidecarWithoutPeersDoesNotTakeItsEmptyLeaderForANewCluster()
+    public void AnExporterThatReadsOnlyTheEmptyLeaderDoesNotTakeItForANewCluster()
     {
         var (leader, snapshot) = (Leader(1, 5, [1, 2, 3]), Of("a"));
-        snapshot = snapshot with { Settings = snapshot.Settings with { Role = new LoneSidecar() } };
         var empty = WithoutDisks(leader, volumes: 0);
 
         snapshot = snapshot.Says(0, WithDisks(leader), 0).Says(0, empty, 5).Says(0, empty, 10).Says(0, empty, 15);

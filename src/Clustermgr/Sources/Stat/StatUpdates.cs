@@ -1,5 +1,4 @@
 using Clustermgr.Client;
-using Clustermgr.Configuration;
 
 namespace Clustermgr.Sources.Stat;
 
@@ -90,11 +89,11 @@ public static class StatUpdates
             : next;
     }
 
-    /// <summary>A cluster was installed anew if its leader has no volumes, and each other member answers the same. A
-    /// sidecar that reads only its own member cannot tell.</summary>
+    /// <summary>A cluster was installed anew if its leader has no volumes, and each other member answers the same. An
+    /// exporter that does not read all voters cannot tell.</summary>
     private static bool IsNew(ClusterSnapshot snapshot, StatReading reading) =>
         reading.Raft.State == RaftState.Leader
-        && snapshot.Settings.Role is not LoneSidecar
+        && snapshot.Members.Length >= reading.Raft.Peers.Count(peer => peer.Learner is not true)
         && snapshot.Members.All(member =>
             member.NodeId == reading.Raft.NodeId || member is { Up: true, Reading.Volumes: not { Total: > 0 } }
         );
