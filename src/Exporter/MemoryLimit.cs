@@ -9,14 +9,17 @@ namespace ClustermgrExporter;
 /// </summary>
 internal sealed partial class MemoryLimit(Action report)
 {
-    private const int StandardError = 2;
+    private const int StandardError = 2,
+        AbortSignal = 6;
 
     /// <summary>A heap that is fuller has no room for a scrape.</summary>
     private const double FullShare = 0.6;
 
+    private static int AbortExitCode;
+
     private int _failures;
 
-    public static void Watch(int exitCode)
+    public static unsafe void Watch(int exitCode)
     {
         if (!OperatingSystem.IsLinux())
         {
@@ -27,7 +30,13 @@ internal sealed partial class MemoryLimit(Action report)
             $"out of memory: the heap is limited to {Heap.LimitBytes >> 20} MiB, which is "
                 + "75% of the memory limit of the container or unit, or DOTNET_GCHeapHardLimit; raise that limit\n"
         );
-        var limit = new MemoryLimit(() => Write(StandardError, message, (nuint)message.Length));
+        AbortExitCode = exitCode;
+        var limit = new MemoryLimit(() =>
+        {
+            _ = Write(StandardError, message, (nuint)message.Length);
+            // The runtime aborts if one of its own threads runs out of memory.
+            _ = Signal(AbortSignal, &OnAbort);
+        });
         AppDomain.CurrentDomain.FirstChanceException += (_, thrown) => limit.Observe(thrown.Exception);
         // The thread that failed may have been one that the runtime cannot do without.
         ExceptionHandling.SetUnhandledExceptionHandler(unhandled =>
@@ -54,6 +63,7 @@ internal sealed partial class MemoryLimit(Action report)
         }.Start();
         // Binding a native function needs memory too.
         _ = Write(StandardError, message, 0);
+        _ = Signal(0, null);
     }
 
     /// <summary>Counts a failed allocation, and reports the first of a shortage.</summary>
@@ -79,6 +89,9 @@ internal sealed partial class MemoryLimit(Action report)
         return isHeapFull() || Interlocked.CompareExchange(ref _failures, 0, before) != before;
     }
 
+    [UnmanagedCallersOnly]
+    private static void OnAbort(int signal) => Exit(AbortExitCode);
+
     private static bool IsHeapFull()
     {
         GC.Collect();
@@ -88,6 +101,10 @@ internal sealed partial class MemoryLimit(Action report)
     [LibraryImport("libc", EntryPoint = "write")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial nint Write(int descriptor, byte[] bytes, nuint count);
+
+    [LibraryImport("libc", EntryPoint = "signal")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static unsafe partial nint Signal(int signal, delegate* unmanaged<int, void> handler);
 
     [LibraryImport("libc", EntryPoint = "_exit")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
