@@ -117,12 +117,12 @@ internal sealed class DeliveredAlerts
             return alert.Sending == SendPolicy.Always;
         }
         var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
-        if (isOpen && alert.Renewal != Renewal.Regular)
+        return alert.Renewal switch
         {
-            return alert.Renewal == Renewal.Late
-                && delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds;
-        }
-        return IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always);
+            Renewal.None when !delivered.Message.IsUnconfirmed => false,
+            Renewal.Late when isOpen => delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds,
+            _ => IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always),
+        };
     }
 
     private bool IsResendDue(Delivery delivered) =>
