@@ -110,6 +110,18 @@ public sealed class SidecarGateTests
         Assert.Equal('+', Play(network, gate => $"{gate.GetRenewal(page)}" == renewal)[^1]);
     }
 
+    [Theory]
+    [InlineData(PageState.Held, 0, "None")]
+    [InlineData(PageState.Firing, 30, "Regular")]
+    [InlineData(PageState.Held, 30, "Regular")]
+    public void APageThatIsLeftToExpireIsSentOnlyIfItsFaultIsSeenAgain(PageState state, int seenLater, string renewal)
+    {
+        var gone = CreatePage(PageState.Recovering) with { LastSeen = Start, HoldDown = TimeSpan.FromMinutes(10) };
+        var later = gone with { State = state, LastSeen = Start.AddSeconds(seenLater) };
+
+        Assert.Equal("++", Play("ll", gate => $"{gate.GetRenewal(later)}" == renewal, pages: [gone]));
+    }
+
     /// <param name="regular">"+" where the alert is renewed every minute.</param>
     [Theory]
     [InlineData(PageState.Firing, ".ddd......", "++-----+++")]
@@ -126,7 +138,7 @@ public sealed class SidecarGateTests
     public void ASecondBlackoutBeginsANewWaitIfNoPageWasWaiting() =>
         Assert.Equal(
             "++++-----+---------++",
-            Play(".xxxxx.xxxxxxxxx.....", gate => gate.MayOpen(CreatePage(PageState.Firing)), hasPage: false)
+            Play(".xxxxx.xxxxxxxxx.....", gate => gate.MayOpen(CreatePage(PageState.Firing)), pages: [])
         );
 
     [Theory]
@@ -195,7 +207,7 @@ public sealed class SidecarGateTests
     private static string Play(
         string network,
         Func<SidecarGate, bool> decide,
-        bool hasPage = true,
+        ImmutableArray<Page>? pages = null,
         int? peerSteadySeconds = null
     )
     {
@@ -229,7 +241,7 @@ public sealed class SidecarGateTests
                         ],
                     }
                 ),
-                hasPage ? [CreatePage(PageState.Firing)] : [],
+                pages ?? [CreatePage(PageState.Firing)],
                 step * 10,
                 answeredAt,
                 isUnreachable: step > 0 && network[step - 1] is 'd' or 'x'
