@@ -31,6 +31,42 @@ public sealed class MemoryTests
         Assert.False(exporter.Child.Ended);
     }
 
+    /// <summary>Clustermgr lists the 4,200 active volumes in one response. The exporter asks for them once a drop has
+    /// paused for two minutes.</summary>
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
+    public async Task ASidecarFindsWhyADropWaitsAmongThousandsOfActiveVolumes()
+    {
+        await using var cluster = LocalCluster.Start(
+            new()
+            {
+                Volumes = 6000,
+                BlobnodesPerIdc = 20,
+                DisksPerBlobnode = 20,
+                SchedulersRun = true,
+                Timings = new() { RepairJob = TimeSpan.FromSeconds(0.1) },
+            }
+        );
+        SimulatorCommands.Execute(cluster.Simulated, "repair held");
+        SimulatorCommands.Execute(cluster.Simulated, "disk 5 dropping");
+        await using var exporter = await ExporterProcess.StartAsync(cluster.Flags, Ct, SidecarHeap);
+
+        await Eventually.HoldsAsync(
+            4 * ExporterProcess.Patience,
+            "the status page says that the drop waits for active volumes",
+            async stop =>
+                (await exporter.TextAsync("/?cluster=clustermgr", stop)).Contains(
+                    " active volumes",
+                    StringComparison.Ordinal
+                ),
+            () => exporter.Child,
+            Ct,
+            between: TimeSpan.FromSeconds(2)
+        );
+
+        Assert.DoesNotContain("too large", exporter.Child.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("out of memory", exporter.Child.Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task HundredsOfUnreadPagesLeaveMemoryForScrapes()
     {

@@ -7,6 +7,9 @@ public sealed class PooledBody : IDisposable
 {
     private const int FirstBytes = 16 << 10;
 
+    /// <summary>The pool keeps its buffers once for each thread, so larger ones stay out of it.</summary>
+    private const int MaxPooledBytes = 1 << 20;
+
     private byte[] _buffer = [];
 
     /// <summary>The number of bytes read. Remains valid after Dispose.</summary>
@@ -22,7 +25,7 @@ public sealed class PooledBody : IDisposable
         {
             if (Length == _buffer.Length)
             {
-                Grow();
+                Grow(limit);
             }
             // One byte beyond the limit distinguishes a body that just fits from one that does not.
             var room = (int)Math.Min(_buffer.Length - Length, (long)limit + 1 - Length);
@@ -39,17 +42,22 @@ public sealed class PooledBody : IDisposable
         }
     }
 
-    public void Dispose()
+    public void Dispose() => Replace([]);
+
+    private void Grow(int limit)
     {
-        ArrayPool<byte>.Shared.Return(_buffer);
-        _buffer = [];
+        var size = Math.Max(FirstBytes, 2 * _buffer.Length);
+        var larger = size <= MaxPooledBytes ? ArrayPool<byte>.Shared.Rent(size) : new byte[Math.Min(size, limit + 1L)];
+        _buffer.AsSpan(0, Length).CopyTo(larger);
+        Replace(larger);
     }
 
-    private void Grow()
+    private void Replace(byte[] buffer)
     {
-        var larger = ArrayPool<byte>.Shared.Rent(Math.Max(FirstBytes, 2 * _buffer.Length));
-        _buffer.AsSpan(0, Length).CopyTo(larger);
-        ArrayPool<byte>.Shared.Return(_buffer);
-        _buffer = larger;
+        if (_buffer.Length <= MaxPooledBytes)
+        {
+            ArrayPool<byte>.Shared.Return(_buffer);
+        }
+        _buffer = buffer;
     }
 }

@@ -27,4 +27,8 @@ public sealed record ResponseFormat<T>(
 
     /// <summary>The value to return if a gateway or the server rejects the path; null to return an error.</summary>
     public T? WhenRefused { get; init; }
+
+    /// <summary>The heap must be this many times larger than the body. The default is for JSON that is parsed whole:
+    /// the pool keeps the parser's tables, once for each thread.</summary>
+    public int HeapBytesPerByte { get; init; } = 48;
 }

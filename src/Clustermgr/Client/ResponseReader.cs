@@ -7,9 +7,6 @@ internal static class ResponseReader
     /// <summary>Far above the size of a /stat, so that lack of memory is never blamed on a healthy member.</summary>
     private const int LargeBodyBytes = 256 << 10;
 
-    /// <summary>The pool keeps every buffer that a body has passed through, once for each thread.</summary>
-    private const int HeapBytesPerBodyByte = 48;
-
     /// <param name="body">Owned by the caller, which reports after a timeout how many bytes arrived.</param>
     /// <returns>A result without timing, whose error text is not sanitized yet.</returns>
     public static async Task<Answer<T>> ReadAsync<T>(
@@ -79,7 +76,7 @@ internal static class ResponseReader
         Heap.IsWorkExpendable = true;
         try
         {
-            var most = (int)Math.Min(limit, Heap.LimitBytes / HeapBytesPerBodyByte);
+            var most = (int)Math.Min(limit, Heap.LimitBytes / format.HeapBytesPerByte);
             return body.Length <= most && await body.FillAsync(stream, most, ct)
                 ? ReadBody(format, body.Memory)
                 : new(

@@ -84,6 +84,47 @@ internal static class JsonBody
             out reason
         );
 
+    /// <summary>Finds the text of each row of an array in the root object, without parsing the rows. Returns null if
+    /// the JSON is invalid, or does not have exactly one such array.</summary>
+    public static List<Range>? FindRows(ReadOnlySpan<byte> utf8, ReadOnlySpan<byte> name)
+    {
+        var reader = new Utf8JsonReader(utf8);
+        List<Range>? rows = null;
+        try
+        {
+            while (reader.Read())
+            {
+                if (
+                    reader is not { TokenType: JsonTokenType.PropertyName, CurrentDepth: 1 }
+                    || !reader.ValueTextEquals(name)
+                )
+                {
+                    continue;
+                }
+                if (rows is not null || !reader.Read() || reader.TokenType != JsonTokenType.StartArray)
+                {
+                    return null;
+                }
+                rows = [];
+                while (reader.Read() && reader.TokenType == JsonTokenType.StartObject)
+                {
+                    var start = (int)reader.TokenStartIndex;
+                    reader.Skip();
+                    rows.Add(start..(int)reader.BytesConsumed);
+                }
+                if (reader.TokenType != JsonTokenType.EndArray)
+                {
+                    return null;
+                }
+            }
+            return rows;
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Whether parsing takes an eighth of the heap at most, so that it cannot starve other work.</summary>
     private static bool FitsHeap(ReadOnlySpan<byte> utf8)
     {

@@ -15,6 +15,30 @@ internal static class VolumeBatchParser
     public static VolumeBatch? ParseWithUnits(ReadOnlyMemory<byte> utf8, out string reason) =>
         Parse(utf8, true, out reason);
 
+    /// <summary>Like <see cref="ParseWithUnits"/>, but slower, and with memory for only one volume's JSON.</summary>
+    public static VolumeBatch? ParseOneByOne(ReadOnlyMemory<byte> utf8, out string reason)
+    {
+        if (JsonBody.FindRows(utf8.Span, "volumes"u8) is not { } rows)
+        {
+            return ParseWithUnits(utf8, out reason);
+        }
+        var volumes = ImmutableArray.CreateBuilder<VolumeRow>(rows.Count);
+        var log = new SchemaLog(strict: true);
+        foreach (var row in rows)
+        {
+            if (
+                JsonBody.Parse<VolumeRow[]>(utf8[row], log, fields => [ReadVolume(fields, true)], out reason)
+                is not [var volume]
+            )
+            {
+                return null;
+            }
+            volumes.Add(volume);
+        }
+        reason = "";
+        return new(volumes.MoveToImmutable(), 0, utf8.Length);
+    }
+
     private static VolumeBatch? Parse(ReadOnlyMemory<byte> utf8, bool units, out string reason) =>
         JsonBody.Parse(
             utf8,

@@ -16,6 +16,13 @@ public static class VolumeRequests
         WhenEmpty = VolumeBatch.Empty,
     };
 
+    /// <summary>Clustermgr lists all active volumes in one response, of one to three KB for each.</summary>
+    private static readonly ResponseFormat<VolumeBatch> ActiveVolumes = new(VolumeBatchParser.ParseOneByOne)
+    {
+        WhenEmpty = VolumeBatch.Empty,
+        HeapBytesPerByte = 12,
+    };
+
     /// <summary>Lists one batch of volumes. Pass marker 0 for the first batch; an empty batch ends the list.</summary>
     /// <param name="units">True to parse the units as well.</param>
     public static Task<Answer<VolumeBatch>> ListVolumesAsync(
@@ -35,7 +42,7 @@ public static class VolumeRequests
     public static Task<Answer<VolumeBatch>> ListActiveVolumesAsync(
         this ClustermgrClient client,
         CancellationToken ct
-    ) => client.AskAsync(VolumesWithUnits, stop => client.Get<IVolumeReads>().ListByStatusAsync(Active, stop), ct);
+    ) => client.AskAsync(ActiveVolumes, stop => client.Get<IVolumeReads>().ListByStatusAsync(Active, stop), ct);
 
     public static Task<Answer<VolumeBatch>> ListUnlockingVolumesAsync(
         this ClustermgrClient client,
