@@ -149,6 +149,25 @@ public sealed class LeaderEligibilityTests
             }
         );
 
+    [Theory]
+    [InlineData(100, 61, true)]
+    [InlineData(61, 100, false)]
+    [InlineData(0, 100, false)]
+    public void OnlyAMemberThatKnowsFewerVolumesThanTheLeaderIsToBeEmptied(long known, long own, bool isEmptied)
+    {
+        var snapshot = Healthy()
+            .Says(0, Leader(1, 5, [1, 2, 3], 2000) with { Volumes = new() { Total = known } })
+            .Says(1, Follower(2, 5, 1, 2000) with { Volumes = new() { Total = own } })
+            .Says(2, Follower(3, 5, 1, 2000) with { Volumes = new() { Total = known } });
+
+        var found = Assert.Single(
+            ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.FindHolding(ConditionKind.MemberDiffers)
+        );
+
+        Assert.Equal(isEmptied, found.Text.Contains("with empty metadata directories", StringComparison.Ordinal));
+        Assert.Equal(!isEmptied, found.Text.Contains("the leader may have lost metadata", StringComparison.Ordinal));
+    }
+
     /// <summary>The analysis after each response, from the third round on. Ten volumes are created a second, with two
     /// log entries each, and member b applies them 0.1 s late.</summary>
     private static IEnumerable<ClusterAnalysis> Grow(double leaderTakes, double followerTakes, int lacking)

@@ -82,8 +82,11 @@ internal static class MemberConditions
                     [
                         $"{member.Name} knows {own.Total} volumes, and the leader {known.Total}, although it has "
                             + "applied the same log.",
-                        "It must not become leader: remove it, and add it again under a new id, with empty metadata "
-                            + "directories.",
+                        own.Total > known.Total
+                            ? "Volumes are never deleted, so the leader may have lost metadata: compare all members "
+                                + "before you replace one."
+                            : "It must not become leader: remove it, and add it again under a new id, with empty "
+                                + "metadata directories.",
                     ];
                 }
             ),
