@@ -111,10 +111,15 @@ public sealed class SidecarGateTests
     }
 
     [Theory]
-    [InlineData(PageState.Held, 0, "None")]
+    [InlineData(PageState.Recovering, 0, "None")]
+    [InlineData(PageState.Held, 0, "LateIfOpen")]
     [InlineData(PageState.Firing, 30, "Regular")]
     [InlineData(PageState.Held, 30, "Regular")]
-    public void APageThatIsLeftToExpireIsSentOnlyIfItsFaultIsSeenAgain(PageState state, int seenLater, string renewal)
+    public void APageThatIsLeftToExpireIsReopenedOnlyIfItsFaultIsSeenAgain(
+        PageState state,
+        int seenLater,
+        string renewal
+    )
     {
         var gone = CreatePage(PageState.Recovering) with { LastSeen = Start, HoldDown = TimeSpan.FromMinutes(10) };
         var later = gone with { State = state, LastSeen = Start.AddSeconds(seenLater) };
