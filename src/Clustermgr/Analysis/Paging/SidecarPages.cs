@@ -55,9 +55,13 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         (key.IsInferredFromMembers && snapshot.IsCutOff) || ClearedByPeers.Contains(key.ToLabels());
 
     /// <summary>If another sidecar sees a quorum before this one does, this one was only cut off. The time in which it
-    /// took clients to fail for lack of a quorum then counts for nothing.</summary>
+    /// took clients to fail for lack of a quorum then counts for nothing. Once the page is paused, the sidecar
+    /// sees the quorum too, and clients that still fail count again.</summary>
     internal PageList DropOverruledTimers(PageList pages) =>
-        pages.Open.Any(page => page is { Key.Kind: PageKind.QuorumDown, GoneSince: null } && IsOverruled(page.Key))
+        pages.Open.Any(page =>
+            page is { Key.Kind: PageKind.QuorumDown, GoneSince: null, State: not PageState.Paused }
+            && IsOverruled(page.Key)
+        )
             ? pages with
             {
                 Timers = pages.Timers.RemoveAll(timer => timer.Key.Subject == PageSubject.Clients),
