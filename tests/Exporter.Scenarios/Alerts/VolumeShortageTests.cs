@@ -58,6 +58,7 @@ public sealed class VolumeShortageTests
     [Theory]
     [InlineData("")]
     [InlineData("; 0:00 busy on; 0:00 noise 1")]
+    [InlineData("; 8:00 exporters resume", Traits = [Tier.Name, Tier.Sweeps])]
     public void AStoppedHostPagesNobodyWhileWritesSucceedWithoutIdleVolumes(string steps)
     {
         var (analysis, paged) = Play("11:00", $"{Maintenance}; {Traffic}{steps}");
@@ -95,6 +96,21 @@ public sealed class VolumeShortageTests
     [InlineData($"{Maintenance}; {Traffic}; 5:00 failures 100", "access", PageKind.HostsDown, "5:20")]
     [InlineData($"{Maintenance}; {Traffic}; 0:00 access shared on", "access", PageKind.HostsDown, "3:30")]
     [InlineData($"{NoneIdle}; {Traffic}; 7:00 traffic 0", "access", PageKind.OutOfSpace, "7:45")]
+    // The exporter restarts, and then counts no write that succeeds.
+    [InlineData(
+        $"{Maintenance}; {Traffic}; 5:00 exporters resume; 5:00 traffic 0",
+        "access",
+        PageKind.HostsDown,
+        "5:45",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        $"{Maintenance}; {Traffic}; 5:00 exporters resume; 5:00 failures 100",
+        "access",
+        PageKind.HostsDown,
+        "5:45",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     // Half of the parity is lost.
     [InlineData(
         $"{Maintenance}; {Traffic}; 1:00 host 2 off; 1:00 host 3 off; 1:00 host 4 off; 1:00 host 5 off",

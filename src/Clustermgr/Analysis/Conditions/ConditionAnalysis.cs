@@ -17,14 +17,16 @@ public sealed class ConditionAnalysis
         (Volumes, Clients) = (volumes, clients);
         var all = whole ?? this;
         Outages = whole?.Outages ?? CrashLoops.Advance(clients);
-        LacksOnlyIdleVolumes = whole?.LacksOnlyIdleVolumes ?? VolumeConditions.LacksOnlyIdleVolumes(clients, volumes);
+        LacksOnlyIdleVolumes = whole is null
+            ? VolumeConditions.LacksOnlyIdleVolumes(clients, volumes)
+            : whole.LacksOnlyIdleVolumes;
         Conditions = !CanDecide
             ? []
             :
             [
                 .. QuorumConditions.Find(clients),
                 .. MemberConditions.Find(Raft, all.Raft),
-                .. ClientConditions.FindRejections(clients, LacksOnlyIdleVolumes),
+                .. ClientConditions.FindRejections(clients, LacksOnlyIdleVolumes is true),
                 .. ClientConditions.FindUncounted(all.Clients),
                 .. ClientConditions.FindCanaries(all.Clients),
                 .. VolumeConditions.Find(all.Clients, all.Volumes, LacksOnlyIdleVolumes),
@@ -55,8 +57,9 @@ public sealed class ConditionAnalysis
     public ImmutableDictionary<ProcessKey, OutageSeries> Outages { get; }
 
     /// <summary>Whether no volume can be allocated, while clients are seen to write and the risk to data is not high.
-    /// This opens no page. The delays of the pages still run, so that they open as soon as the evidence ends.</summary>
-    public bool LacksOnlyIdleVolumes { get; }
+    /// This opens no page. The delays of the pages still run, so that they open as soon as the evidence ends.
+    /// Null while the first writes are being counted.</summary>
+    public bool? LacksOnlyIdleVolumes { get; }
 
     /// <summary>Empty until <see cref="CanDecide"/> is true; the rules keep the last values for a minute.</summary>
     public ImmutableArray<Condition> Conditions { get; }

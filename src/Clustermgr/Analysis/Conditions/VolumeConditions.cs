@@ -10,8 +10,11 @@ namespace Clustermgr.Analysis.Conditions;
 
 internal static class VolumeConditions
 {
+    /// <summary>Enough to read the counters of an access service twice.</summary>
+    private static readonly TimeSpan WritesCountedWithin = TimeSpan.FromMinutes(1);
+
     /// <param name="lacksOnlyIdle"><see cref="ConditionAnalysis.LacksOnlyIdleVolumes"/></param>
-    public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes, bool lacksOnlyIdle) =>
+    public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes, bool? lacksOnlyIdle) =>
         [
             FindNoAllocatableVolumes(analysis.Raft),
             ConditionKind.NoIdleVolumes.Decide(
@@ -32,23 +35,26 @@ internal static class VolumeConditions
         ];
 
     /// <inheritdoc cref="ConditionAnalysis.LacksOnlyIdleVolumes"/>
-    public static bool LacksOnlyIdleVolumes(ClientAnalysis analysis, VolumeAnalysis volumes) =>
-        FindNoAllocatableVolumes(analysis.Raft).Holds && analysis.WriteToHeldVolumes && !volumes.Risk.IsHigh;
+    public static bool? LacksOnlyIdleVolumes(ClientAnalysis analysis, VolumeAnalysis volumes) =>
+        !FindNoAllocatableVolumes(analysis.Raft).Holds || volumes.Risk.IsHigh ? false
+        : analysis.WriteToHeldVolumes ? true
+        : analysis.Requests.IsStarting && analysis.Snapshot.At - analysis.Snapshot.BeganAt < WritesCountedWithin ? null
+        : false;
 
     /// <summary>Whether the unavailable disks justify a page. An unknown risk does too, unless a faulty member is the
     /// reason why it is unknown.</summary>
-    private static Condition FindHighRisk(ClientAnalysis analysis, VolumeAnalysis volumes, bool lacksOnlyIdle)
+    private static Condition FindHighRisk(ClientAnalysis analysis, VolumeAnalysis volumes, bool? lacksOnlyIdle)
     {
         var (snapshot, risk) = (analysis.Snapshot, volumes.Risk);
         var areWritesThreatened =
             (
-                !lacksOnlyIdle
+                lacksOnlyIdle is false
                 && analysis.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes
             ) || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0));
         var isHidden = snapshot.LinearizableReadUp is not true || analysis.Raft.AreHeartbeatsUnreliable(snapshot.At);
         return ConditionKind.RiskHigh.Decide(
             risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),
-            isKnown: risk.UnknownReason is null
+            isKnown: risk.UnknownReason is null && lacksOnlyIdle is not null
         );
     }
 

@@ -173,7 +173,7 @@ public static class IncidentFinder
         }
         if (
             impact > Impact.ClientsSoon
-            && analysis.LacksOnlyIdleVolumes
+            && analysis.LacksOnlyIdleVolumes is true
             && explained.Exists(condition => condition.Kind == ConditionKind.NoAllocatableVolumes)
         )
         {

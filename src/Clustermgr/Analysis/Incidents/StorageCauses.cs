@@ -127,7 +127,7 @@ internal static class StorageCauses
         }
         var fault = OfFullIdcs(analysis);
         if (
-            analysis.LacksOnlyIdleVolumes
+            analysis.LacksOnlyIdleVolumes is true
             && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoAllocatableVolumes) >= CompactionEndsWithin
         )
         {

@@ -142,7 +142,7 @@ internal sealed class ClientPages(
         var fails =
             (analysis.Holds(ConditionKind.ClientsCannotWrite) && Clients.Assumed.Writes?.IsLasting is true)
             || analysis.Holds(ConditionKind.ClientTurnedAway)
-            || (analysis.LacksOnlyIdleVolumes && Clients.Assumed.Writes?.IsLasting is true)
+            || (analysis.LacksOnlyIdleVolumes is true && Clients.Assumed.Writes?.IsLasting is true)
             || (
                 isPartitioned
                 && analysis.NoLongerKnown.Any(past => past.Condition.Kind == ConditionKind.ClientsCannotWrite)
@@ -151,7 +151,7 @@ internal sealed class ClientPages(
         return fails
             ? Create(trigger, PageSubject.Clients, ConditionKind.ClientsCannotWrite) with
             {
-                MayOpen = !analysis.LacksOnlyIdleVolumes,
+                MayOpen = analysis.LacksOnlyIdleVolumes is false,
             }
             : null;
     }

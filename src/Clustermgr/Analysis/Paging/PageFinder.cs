@@ -49,7 +49,7 @@ internal sealed class PageFinder(
                 var symptom = found with
                 {
                     Loop = FindLoop(new(ProcessKey.ProxiesOfIdc, found.Subject.Idc)),
-                    MayOpen = !(trigger == PageTrigger.NoAllocatableVolumes && analysis.LacksOnlyIdleVolumes),
+                    MayOpen = trigger != PageTrigger.NoAllocatableVolumes || analysis.LacksOnlyIdleVolumes is false,
                 };
                 var candidates = Attribute(symptom).DefaultIfEmpty(symptom).ToList();
                 if (before.IsOpen(symptom.Key))
