@@ -59,7 +59,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// sees the quorum too, and clients that still fail count again.</summary>
     internal PageList DropOverruledTimers(PageList pages) =>
         pages.Open.Any(page =>
-            page is { Key.Kind: PageKind.QuorumDown, GoneSince: null, State: not PageState.Paused }
+            page is { Key.Kind: PageKind.QuorumDown, State: PageState.Firing or PageState.Held }
             && IsOverruled(page.Key)
         )
             ? pages with
