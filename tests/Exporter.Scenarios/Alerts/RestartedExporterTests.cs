@@ -39,6 +39,7 @@ public sealed class RestartedExporterTests
         "an-exporter-restarts-while-all-idcs-are-dark",
         "an-idc-is-dark-and-another-one-seems-so",
         "blobnodes-accept-no-connections",
+        "no-volume-is-idle-while-a-host-is-stopped",
         "scenario-disk-slow",
         "the-queues-of-repairs-and-drops-grow",
         "the-scheduler-that-leads-dies-and-then-the-other",
