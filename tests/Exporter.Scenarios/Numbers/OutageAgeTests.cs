@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Scenarios.Numbers;
 public sealed class OutageAgeTests
 {
     [Theory]
-    [InlineData("1:00 host 1 off; 3:00-7:00 volumes none", "hosts_down", "1:00")]
+    [InlineData("1:00 host 1 off; 3:00-7:00 writable 0", "hosts_down", "1:00")]
     [InlineData("1:00 host 1 off; 1:00 host 2 off", "hosts_down", "1:00", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("1:00 host z0 off", "idc_down", "1:00", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("1:00 host z0 off; 4:00 host 1 on", "hosts_down", "1:00")]
@@ -35,12 +35,27 @@ public sealed class OutageAgeTests
     public void AnOutageBehindAnOlderFirewallBeginsWhenTheHeartbeatExpires() =>
         AssertBegin("0:30 firewall reject; 4:00 host 1 off", "hosts_down", "6:00", "4:00", lateSeconds: 120);
 
-    private static void AssertBegin(string steps, string cause, string checkedFrom, string began, int lateSeconds = 20)
+    [Theory]
+    [InlineData("1:00 host 1 off; 13:00-17:00 writable 0", "13:00")]
+    [InlineData("1:00 host 1 off; 8:00-17:00 writable 0", "1:00")]
+    [InlineData("1:00 host 1 off; 3:00-17:00 writable 0; 13:00 exporters resume", "1:00")]
+    [Trait(Tier.Name, Tier.Sweeps)]
+    public void AnOutageDoesNotDateFromAHostThatClientsHaveLongDoneWithout(string steps, string began) =>
+        AssertBegin(steps, "hosts_down", "15:00", began, length: "16:00");
+
+    private static void AssertBegin(
+        string steps,
+        string cause,
+        string checkedFrom,
+        string began,
+        int lateSeconds = 20,
+        string length = "7:00"
+    )
     {
         List<TimeSpan> shown = [];
 
         IncidentRun.Play(
-            IncidentTable.Create(["outage", "7:00", "", steps]),
+            IncidentTable.Create(["outage", length, "", steps]),
             watch: (_, analysis) =>
                 shown.AddRange(
                     from incident in analysis.Incidents

@@ -12,6 +12,10 @@ public static class IncidentFinder
     /// time.</summary>
     private static readonly TimeSpan PassesWithin = TimeSpan.FromSeconds(30);
 
+    /// <summary>The failure of a host reaches clients once its heartbeats have expired, the members have refreshed
+    /// their statistics, and the proxies have dropped their volumes.</summary>
+    private static readonly TimeSpan HostFailureIsFeltWithin = TimeSpan.FromMinutes(10);
+
     private static readonly ConditionKind[] OfOutages =
     [
         ConditionKind.ClusterBlind,
@@ -321,9 +325,12 @@ public static class IncidentFinder
         );
         var telling = new[] { felt, acute }.FirstOrDefault(conditions => conditions.Count > 0) ?? explained;
         var begin = telling.Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
-        // An outage dates from the last host that failed before it, and not from one that has been down for days.
         return felt.Count > 0
-            ? downSince.Where(since => since <= begin).DefaultIfEmpty(begin).Max()
+            ? downSince.Where(MayHaveStarted).DefaultIfEmpty(begin).Max()
             : downSince.DefaultIfEmpty(begin).Min();
+
+        // An outage dates from the last host that failed before it, unless clients were seen to do without that host.
+        bool MayHaveStarted(DateTimeOffset since) =>
+            since <= begin && begin - new[] { since, analysis.Snapshot.BeganAt }.Max() < HostFailureIsFeltWithin;
     }
 }
