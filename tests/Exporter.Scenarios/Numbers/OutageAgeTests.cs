@@ -38,7 +38,8 @@ public sealed class OutageAgeTests
     [Theory]
     [InlineData("1:00 host 1 off; 13:00-17:00 writable 0", "13:00")]
     [InlineData("1:00 host 1 off; 8:00-17:00 writable 0", "1:00")]
-    [InlineData("1:00 host 1 off; 3:00-17:00 writable 0; 13:00 exporters resume", "1:00")]
+    [InlineData("1:00 host 1 off; 3:00-17:00 writable 0; 8:00 exporters resume", "1:00")]
+    [InlineData("1:00 host 1 off; 12:00 exporters resume; 14:00-17:00 writable 0", "14:00")]
     [Trait(Tier.Name, Tier.Sweeps)]
     public void AnOutageDoesNotDateFromAHostThatClientsHaveLongDoneWithout(string steps, string began) =>
         AssertBegin(steps, "hosts_down", "15:00", began, length: "16:00");

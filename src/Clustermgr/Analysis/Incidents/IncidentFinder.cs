@@ -325,12 +325,8 @@ public static class IncidentFinder
         );
         var telling = new[] { felt, acute }.FirstOrDefault(conditions => conditions.Count > 0) ?? explained;
         var begin = telling.Select(analysis.GetBegin).DefaultIfEmpty(analysis.Snapshot.At).Min();
-        return felt.Count > 0
-            ? downSince.Where(MayHaveStarted).DefaultIfEmpty(begin).Max()
-            : downSince.DefaultIfEmpty(begin).Min();
-
-        // An outage dates from the last host that failed before it, unless clients were seen to do without that host.
-        bool MayHaveStarted(DateTimeOffset since) =>
-            since <= begin && begin - new[] { since, analysis.Snapshot.BeganAt }.Max() < HostFailureIsFeltWithin;
+        // An outage dates from the last host that failed shortly before it, not from one that has been down for days.
+        var causing = downSince.Where(since => since <= begin && begin - since < HostFailureIsFeltWithin);
+        return felt.Count > 0 ? causing.DefaultIfEmpty(begin).Max() : downSince.DefaultIfEmpty(begin).Min();
     }
 }
