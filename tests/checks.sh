@@ -8,8 +8,9 @@ groups=()   # their process groups
 logs=$(mktemp -d)
 
 # A command prefix for compilers. They run for only seconds, and the .NET runtime's profiling for later optimization would
-# take a third of that time.
-short_lived=(env DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 DOTNET_GCgen0size=0x4000000)
+# take a third of that time. Only their hottest methods are worth optimizing, and those at once.
+short_lived=(env DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 DOTNET_GCgen0size=0x4000000
+  DOTNET_TC_CallCountThreshold=400 DOTNET_TC_CallCountingDelayMs=0)
 
 # nohup ignores SIGHUP, and a script's background jobs ignore SIGINT and SIGQUIT. Child processes inherit that, so a test
 # could not signal an exporter to reload or exit. This command prefix restores the default handlers; it needs GNU env.
@@ -85,8 +86,8 @@ start() {
 await() {
   local name=$1 waited=0 job running
   until [ -e "$logs/$name.ended" ]; do
-    sleep 1
-    [ $((++waited % 30)) -eq 0 ] || continue
+    sleep 0.2
+    [ $((++waited % 150)) -eq 0 ] || continue
     running=
     for job in "${jobs[@]}"; do [ -e "$logs/$job.ended" ] || running+=" $job"; done
     printf -- '-- after %s; still running:%s\n' "$(clock)" "$running"
