@@ -49,7 +49,9 @@ public sealed class LongRangeTests
             shown[(graph, at)].Single(row => label is null || row.Labels.ContainsValue(label)).Value;
     }
 
-    [Theory, InlineData("30m", 5, 7), InlineData("5s", 4, 1)]
+    [Theory]
+    [InlineData("30m", 5, 7)]
+    [InlineData("5s", 4, 1, Traits = [Tier.Name, Tier.Sweeps])]
     public async Task FaultsAtDifferentTimesOfAStepAreNotAddedUp(string step, int disks, int volumes)
     {
         var input = Record(minute =>
@@ -68,10 +70,10 @@ public sealed class LongRangeTests
     /// is partitioned.</summary>
     [Theory]
     [InlineData(true, 6, "30m", 0)]
-    [InlineData(true, 6, "1m", 2)]
-    [InlineData(true, 11, "5s", 0)]
+    [InlineData(true, 6, "1m", 2, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(true, 11, "5s", 0, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(false, 6, "30m", 2)]
-    [InlineData(false, 11, "5s", 2)]
+    [InlineData(false, 11, "5s", 2, Traits = [Tier.Name, Tier.Sweeps])]
     public async Task OtherSidecarsShowAMemberAsDownOnlyWhileItsOwnIsGone(
         bool isGone,
         int until,
@@ -102,11 +104,11 @@ public sealed class LongRangeTests
     /// exporter, or the exporter does not run.</summary>
     [Theory]
     [InlineData("11111111---", "--------001", "10m", 0)] // a pod is replaced before the fault
-    [InlineData("100--------", "---11111111", "10m", 0)] // or after it
+    [InlineData("100--------", "---11111111", "10m", 0, Traits = [Tier.Name, Tier.Sweeps])] // or after it
     [InlineData("1111---1111", "11110001111", "10m", 0)] // one exporter shares the member's host
     [InlineData("11111111111", "11110001111", "10m", 2)] // one exporter is partitioned
-    [InlineData("11111111111", "00000000000", "5s", 2)]
-    [InlineData("11111------", "-----111111", "10m", 2)]
+    [InlineData("11111111111", "00000000000", "5s", 2, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("11111------", "-----111111", "10m", 2, Traits = [Tier.Name, Tier.Sweeps])]
     public async Task OnlyAnExporterThatRanThroughoutAStepHidesAMemberThatAnotherSawDown(
         string first,
         string second,

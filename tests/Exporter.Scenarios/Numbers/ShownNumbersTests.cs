@@ -210,7 +210,8 @@ public sealed class ShownNumbersTests
     }
 
     [Theory]
-    [InlineData(5), InlineData(4)]
+    [InlineData(5, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(4)]
     public void EachPageOfABrokenDiskGivesTheCommandForItsOwnDisk(int hosts)
     {
         const string Steps = "0 switch disk_repair true; 60 disk 1 broken; 60 disk 2 broken; 60 disk 5 broken";

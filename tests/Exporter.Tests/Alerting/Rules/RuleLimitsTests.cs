@@ -9,8 +9,8 @@ public sealed class RuleLimitsTests
     [InlineData("(", ")", 99, null)]
     [InlineData("", " + 1", 30_000, "more than 4000 words")]
     [InlineData("", " + 1", 1990, null)]
-    [InlineData("-", "", 3990, null)]
-    [InlineData("", " ^ 1", 1990, null)]
+    [InlineData("-", "", 3990, null, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("", " ^ 1", 1990, null, Traits = [Tier.Name, Tier.Sweeps])]
     public void AnExpressionHasALimitedLengthAndDepth(string before, string after, int count, string? warning)
     {
         var expression = $"{Repeat(before, count)}clustermgr_up{Repeat(after, count)}";
