@@ -24,10 +24,7 @@ public sealed class CompactRulesTests
         {
             Assert.Equal(pages, timeline.PageNames);
         }
-        if (incident is { Watching: ExporterPlacement.Central, Also: null })
-        {
-            Assert.Equal(incident.Tickets, timeline.TicketNames);
-        }
+        Assert.Equal(incident.Tickets, timeline.TicketNames);
         Assert.InRange(Matrix.Alone(incident).GetLongestLabel(), 1, Incident.MaxDescription);
     }
 
@@ -153,7 +150,7 @@ public sealed class CompactRulesTests
         Assert.Equal([true, true, true], input.GetSentPages(Matrix.Compact).Select(page => page.To is not null));
         Assert.Equal(
             3,
-            AlertmanagerModel.Shipped.Notify(input.GetSentPages(Matrix.Rules), 1800).Count(sent => sent.IsFiring)
+            AlertmanagerModel.Recommended.Notify(input.GetSentPages(Matrix.Compact), 1800).Count(sent => sent.IsFiring)
         );
     }
 

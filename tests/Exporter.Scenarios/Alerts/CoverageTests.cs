@@ -181,42 +181,30 @@ public sealed partial class CoverageTests
         Assert.Equal(fires, output.Contains("an exporter is older than the alert rules", StringComparison.Ordinal));
     }
 
-    /// <summary>Renders each alert's annotations during an incident, and compares them with a golden file.</summary>
+    /// <summary>Renders each page and each ticket as Prometheus sends it during an incident, and compares its texts
+    /// with a golden file.</summary>
     [Trait(Tier.Name, Tier.Sweeps)]
     [Fact]
     public async Task EveryAlertRendersItsSummaryDescriptionAndLinks()
     {
         var rendered = new StringBuilder();
-        foreach (var alert in PromtoolRules.Shipped.Alerts.Except(WithoutLimit))
+        foreach (var name in PromtoolRules.Compact.Alerts.Except(["TestPage", "Ticket"]).Concat(Matrix.TicketNames))
         {
-            var incident = Incidents.FindShortest(incident => incident.Raises.Contains(alert))!;
-            var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
-            // These two fire only together with the symptoms of an outage.
-            var rules = PromtoolRules.Shipped.With(
-                PromtoolRules.Shipped.All.Where(rule =>
-                    rule.Name == alert
-                    || (alert is "Outage" or "MemberStillDown" && incident.Raises.Contains(rule.Name))
-                )
+            var incident = Incidents.FindShortest(incident => incident.Alerts.Contains(name));
+            Assert.True(incident is not null, name);
+
+            var annotations = await RenderAsync(
+                incident,
+                name,
+                "  external_labels: {docs_url: 'https://docs.example.com', grafana_url: 'https://grafana.example.com'}"
             );
 
-            var (_, output) = await rules.TestAsync(
-                Matrix.Input(incident),
-                Ct,
-                "  external_labels: {docs_url: 'https://docs.example.com', grafana_url: 'https://grafana.example.com'}",
-                "  alert_rule_test:",
-                $"  - {{eval_time: {firing.From.TotalSeconds}s, alertname: Clustermgr{alert}}}"
-            );
-
-            var annotations = Annotation()
-                .Matches(Annotated().Match(output).Groups[1].Value)
-                .ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
-            Assert.True(annotations.Count > 0, $"{alert} in {incident.Name}: {output}");
             Assert.Equal(
                 ["dashboard_url", "description", "runbook_url", "summary"],
-                annotations.Keys.Except(["command", "impact"]).Order(StringComparer.Ordinal)
+                annotations.Keys.Except(["command"]).Order(StringComparer.Ordinal)
             );
             Assert.Matches(
-                $@"^https://docs\.example\.com/runbooks\.md(\?cluster=(prod|second))?#clustermgr{alert.ToLowerInvariant()}$",
+                $@"^https://docs\.example\.com/runbooks\.md(\?cluster=[\w+]+)?#clustermgr{name.ToLowerInvariant()}$",
                 annotations["runbook_url"]
             );
             Assert.StartsWith(
@@ -224,17 +212,36 @@ public sealed partial class CoverageTests
                 annotations["dashboard_url"],
                 StringComparison.Ordinal
             );
-            rendered
-                .Append(alert)
-                .Append(" (")
-                .Append(incident.Name)
-                .Append(")\n  ")
-                .Append(annotations["summary"])
-                .Append("\n  ")
-                .Append(Spaces().Replace(annotations["description"], " ").Trim())
-                .Append('\n');
+            rendered.Append($"{name} ({incident.Name})\n  {annotations["summary"]}\n");
+            rendered.Append($"  {Spaces().Replace(annotations["description"], " ").Trim()}\n");
         }
         GoldenFile.AssertMatches("tests/Exporter.Scenarios/Golden/annotations.txt", rendered.ToString());
+    }
+
+    /// <summary>Returns the annotations of a page or a ticket at the moment when it begins to fire.</summary>
+    private static async Task<Dictionary<string, string>> RenderAsync(
+        AlertIncident incident,
+        string name,
+        params string[] settings
+    )
+    {
+        var firing = Matrix.CompactTimeline(incident).Firings.First(firing => firing.Name == name);
+        var (_, output) = await PromtoolRules.Compact.TestAsync(
+            Matrix.Alone(incident),
+            Ct,
+            [
+                .. settings,
+                "  alert_rule_test:",
+                $"  - {{eval_time: {firing.From.TotalSeconds}s, alertname: Clustermgr{firing.Alert}}}",
+            ]
+        );
+        var alert = Annotated()
+            .Matches(output)
+            .FirstOrDefault(alert => alert.Groups["labels"].Value.Contains($"{name}\"", StringComparison.Ordinal));
+        Assert.True(alert is not null, $"{name} in {incident.Name}: {output}");
+        return Annotation()
+            .Matches(alert.Groups["texts"].Value)
+            .ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
     }
 
     [Trait(Tier.Name, Tier.Sweeps)]
@@ -283,7 +290,7 @@ public sealed partial class CoverageTests
         );
     }
 
-    [GeneratedRegex("""^\s+Annotations:\{(.*)\}$""", RegexOptions.Multiline)]
+    [GeneratedRegex("""Labels:\{(?<labels>.*)\}\n\s+Annotations:\{(?<texts>.*)\},?$""", RegexOptions.Multiline)]
     private static partial Regex Annotated();
 
     [GeneratedRegex("""(\w+)="((?:[^"\\]|\\.)*)"(?:, |$)""")]

@@ -59,34 +59,25 @@ public sealed class FaultPairTests
             .GetOrAdd(second, _ => new(() => Play(2 + Faults[second].Minutes, At(2, second), _ => { })))
             .Value;
 
-        foreach (
-            var (rules, alertmanager) in new[]
-            {
-                (Matrix.Compact, AlertmanagerModel.Stock),
-                (Matrix.Rules, AlertmanagerModel.Shipped),
-            }
-        )
-        {
-            // A silence of the open alerts matches none with other labels, and does not change inhibitions.
-            var notified = Notify(both).ToLookup(page => page.From >= 60 * begins);
-            var silenced = notified[false].Select(page => page.Identity).ToHashSet();
-            var heard = notified[true].Where(page => !silenced.Contains(page.Identity)).Select(page => page.Identity);
-            var expected = Notify(alone).Select(page => page.Identity).ToList();
+        // A silence of the open alerts matches none with other labels.
+        var notified = Notify(both).ToLookup(page => page.From >= 60 * begins);
+        var silenced = notified[false].Select(page => page.Identity).ToHashSet();
+        var heard = notified[true].Where(page => !silenced.Contains(page.Identity)).Select(page => page.Identity);
+        var expected = Notify(alone).Select(page => page.Identity).ToList();
 
-            Assert.NotEmpty(expected);
-            Assert.NotEmpty(silenced);
-            Assert.True(
-                !expected.Except(heard).Any(),
-                $"missing: {string.Join(' ', expected.Except(heard))}\n{both.Evaluate(rules)}"
-            );
-            Assert.All(notified[false], page => Assert.False(page.To < 60 * begins, $"{page.Identity} has resolved"));
+        Assert.NotEmpty(expected);
+        Assert.NotEmpty(silenced);
+        Assert.True(
+            !expected.Except(heard).Any(),
+            $"missing: {string.Join(' ', expected.Except(heard))}\n{both.Evaluate(Matrix.Compact)}"
+        );
+        Assert.All(notified[false], page => Assert.False(page.To < 60 * begins, $"{page.Identity} has resolved"));
 
-            IEnumerable<SentPage> Notify(InputSeries input) =>
-                alertmanager
-                    .Notify(input.GetSentPages(rules), (15 * input.Scrapes) + 300)
-                    .SelectMany(sent => sent.Firing)
-                    .Distinct();
-        }
+        static IEnumerable<SentPage> Notify(InputSeries input) =>
+            AlertmanagerModel
+                .Stock.Notify(input.GetSentPages(Matrix.Compact), (15 * input.Scrapes) + 300)
+                .SelectMany(sent => sent.Firing)
+                .Distinct();
     }
 
     /// <summary>Whether the first fault causes the second one, or makes it impossible to cause or to see.</summary>

@@ -31,8 +31,8 @@ public sealed class MatrixTests
         var timeline = RecordedIncidents.Timeline(name);
 
         Assert.Equal("", timeline.Errors);
-        Assert.Equal(RecordedIncidents.Raises(name), timeline.Alerts);
         TimelineFile.AssertMatches($"recording-{name}", timeline);
+        Assert.Equal(RecordedIncidents.Raises(name), timeline.Alerts);
     }
 
     /// <summary>The incidents that a single central exporter can alert on without Prometheus.</summary>

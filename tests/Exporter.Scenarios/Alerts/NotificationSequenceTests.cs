@@ -24,13 +24,12 @@ public sealed class NotificationSequenceTests
         ["a-repair-lacks-a-host"] = (2, 0),
         // Clients fail for over ten minutes.
         ["a-leader-hangs"] = (2, 2),
-        // Duplicates: an inhibition of these would hide them behind an unrelated or a silenced page, too.
-        ["both-followers-killed"] = (2, 2),
-        ["an-idc-with-the-leading-scheduler-dies-for-three-minutes"] = (2, 2),
     };
 
     private static readonly string[] SingleFaults =
     [
+        "both-followers-killed",
+        "an-idc-with-the-leading-scheduler-dies-for-three-minutes",
         "a-client-has-no-proxy",
         "a-proxy-hangs",
         "a-blobnode-hangs",
@@ -58,26 +57,11 @@ public sealed class NotificationSequenceTests
     public void AnIncidentSendsTheRecordedNotifications(string name)
     {
         var incident = Incidents.Named(name);
-        var pages = Matrix.Alone(incident).GetSentPages(Matrix.Rules);
+        var pages = Matrix.Alone(incident).GetSentPages(Matrix.Compact);
 
         var seconds = (int)incident.Length.TotalSeconds + 150;
-        var notifications = AlertmanagerModel.Shipped.Notify(pages, seconds).ToList();
+        var notifications = AlertmanagerModel.Recommended.Notify(pages, seconds).ToList();
 
-        var firing = notifications.Count(notification => notification.IsFiring);
-        if (Pairs.TryGetValue(name, out var expected))
-        {
-            Assert.Equal(expected, (firing, notifications.Count - firing));
-        }
-        if (SingleFaults.Contains(name))
-        {
-            Assert.Equal(1, firing);
-        }
-        // With the configuration of an earlier release, Outage opens no further incident.
-        Assert.InRange(
-            CountOpened(pages),
-            Math.Min(firing, 1),
-            CountOpened(pages.FindAll(page => page.Alert != "Outage"))
-        );
         if (pages.Count > 0)
         {
             string[] lines =
@@ -96,47 +80,26 @@ public sealed class NotificationSequenceTests
                 string.Join('\n', lines) + "\n"
             );
         }
-
-        int CountOpened(List<SentPage> sent)
+        var firing = notifications.Count(notification => notification.IsFiring);
+        if (Pairs.TryGetValue(name, out var expected))
         {
-            var states = AlertmanagerModel.Released.Notify(sent, seconds).Select(sent => sent.IsFiring).ToList();
-            return states.Prepend(false).Zip(states).Count(change => change is (false, true));
+            Assert.Equal(expected, (firing, notifications.Count - firing));
+        }
+        if (SingleFaults.Contains(name))
+        {
+            Assert.Equal(1, firing);
         }
     }
 
-    /// <summary>The rule of ClientsCannotWrite averages over all sidecars and few samples, and is sure before the
-    /// exporter is.</summary>
     [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [InlineData("0:00 host z1 off", "beside step=10")]
     [InlineData("2:00-2:20+0:30*14 writable 0", "beside")]
     [InlineData("0:00-8:00 writable 0", "")]
-    public void FailingWritesNotifyOnce(string steps, string settings)
-    {
-        var pages = CompactRulesTests.Play(5, steps, settings).GetSentPages(Matrix.Rules);
-
-        Assert.Single(AlertmanagerModel.Shipped.Notify(pages, 300));
-        Assert.Equal(["ClientsCannotWrite", "Outage"], pages.Select(page => page.Alert).Order(StringComparer.Ordinal));
-        Assert.Equal(pages[0].From, pages[1].From);
-    }
-
-    /// <summary>The group of a symptom outlives an outage, and keeps flushing at its own interval.</summary>
-    [Fact, Trait(Tier.Name, Tier.Sweeps)]
-    public void ASymptomNeverPagesBeforeTheOutageThatFollowsAnEarlierOne()
-    {
-        var evaluations = Enumerable.Range(1, 21).Select(evaluation => evaluation * 10).ToList();
-        var leaks =
-            from end in evaluations
-            from next in evaluations.Select(pause => end + 60 + pause)
-            let pages = CreateOutage(0, end).Concat(CreateOutage(next, null)).ToList()
-            where AlertmanagerModel.Shipped.Notify(pages, next + 100).Any(sent => sent.Title == "symptom")
-            select (end, next);
-
-        Assert.Empty(leaks);
-
-        static SentPage[] CreateOutage(int from, int? to) =>
-            [
-                new("ClientsCannotWrite", "", from, to, "symptom", "symptom"),
-                new("Outage", "scope=\"cluster\"", from, to, "outage", "outage"),
-            ];
-    }
+    public void FailingWritesNotifyOnce(string steps, string settings) =>
+        Assert.Single(
+            AlertmanagerModel.Recommended.Notify(
+                CompactRulesTests.Play(5, steps, settings).GetSentPages(Matrix.Compact),
+                330
+            )
+        );
 }

@@ -55,7 +55,7 @@ public sealed class PromtoolTests
         {
             Assert.Equal(
                 $"{RecordedIncidents.Timeline(name)}",
-                $"{await PromtoolRules.Shipped.PlayAsync(RecordedIncidents.Play(name), Ct)}"
+                $"{await PromtoolRules.Compact.PlayAsync(RecordedIncidents.Play(name), Ct)}"
             );
         }
     }

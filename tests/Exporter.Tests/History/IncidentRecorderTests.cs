@@ -22,7 +22,7 @@ public sealed class IncidentRecorderTests : IDisposable
         var incident = Assert.Single(_recorded.Incidents);
         Assert.Equal(("member_hangs", false), (incident.Cause, incident.Ongoing));
         Assert.True(incident.Causes.Length > 1);
-        Assert.Contains("MemberHangs", incident.Alerts.Select(alert => alert.Name));
+        Assert.Contains("MemberFault", incident.Alerts.Select(alert => alert.Name));
         GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/timeline.md", IncidentMarkdown.Format(incident));
     }
 

@@ -1,51 +1,45 @@
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Computes the notifications of an Alertmanager. PagerSequenceTests of the end-to-end tests compares the
-/// result with a real one.</summary>
-internal sealed class AlertmanagerModel(AlertmanagerRouting routing)
+/// <summary>Computes the notifications of an Alertmanager that groups by alertname and cluster. PagerSequenceTests of
+/// the end-to-end tests compares the result with a real one.</summary>
+/// <param name="interval">The group_interval, in seconds.</param>
+internal sealed class AlertmanagerModel(int interval)
 {
+    /// <summary>Alertmanager's default group_wait.</summary>
+    private const int Wait = 30;
+
     /// <summary>Prometheus repeats a resolved alert at this interval, for 15 minutes.</summary>
     private const int RepeatsEvery = 70;
 
     /// <summary>An empty group keeps its flush timer until Alertmanager deletes it, up to this much later.</summary>
     private const int DeletedAfter = 30;
 
-    public static AlertmanagerModel Shipped { get; } = new(AlertmanagerRouting.LoadShipped());
+    /// <summary>Has the route of the README.</summary>
+    public static AlertmanagerModel Recommended { get; } = new(90);
 
-    public static AlertmanagerModel Stock { get; } = new(AlertmanagerRouting.Stock);
-
-    /// <summary>The example of version 1.3.0, which has one group for all pages of a cluster.</summary>
-    public static AlertmanagerModel Released { get; } =
-        new(AlertmanagerRouting.Parse(AlertFiles.Text("tests/Exporter.Tests/Released/alertmanager-3eb57619.yaml")));
+    /// <summary>Has Alertmanager's default delays.</summary>
+    public static AlertmanagerModel Stock { get; } = new(300);
 
     public IEnumerable<(int At, bool IsFiring, string Title, List<SentPage> Firing)> Notify(
         IReadOnlyList<SentPage> pages,
         int seconds
     ) =>
         pages
-            .Where(page => !page.Labels.Contains(SentPage.Ticket, StringComparison.Ordinal))
-            .GroupBy(page =>
-                (
-                    routing.GetRoute(page.GetLabel),
-                    string.Join(',', routing.GetRoute(page.GetLabel).GroupBy.Select(page.GetLabel))
-                )
-            )
-            .SelectMany(group => NotifyGroup([.. group], pages, seconds))
+            .GroupBy(page => (page.Alert, page.GetLabel("cluster")))
+            .SelectMany(group => NotifyGroup([.. group], seconds))
             .OrderBy(notification => notification.At);
 
     private IEnumerable<(int At, bool IsFiring, string Title, List<SentPage> Firing)> NotifyGroup(
         List<SentPage> own,
-        IReadOnlyList<SentPage> all,
         int seconds
     )
     {
-        var route = routing.GetRoute(own[0].GetLabel);
         var (held, firing, resolved) = (
             new Dictionary<string, SentPage>(),
             new HashSet<string>(),
             new HashSet<string>()
         );
-        var (flushAt, emptyAt) = (0.0, -DeletedAfter);
+        var (flushAt, emptyAt) = (0, -DeletedAfter);
         for (var now = 0; now <= seconds; now++)
         {
             foreach (
@@ -57,7 +51,7 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing)
                 if (page.From == now || (now - page.To is >= 0 and <= 900 and var over && over % RepeatsEvery == 0))
                 {
                     var exists = held.Count > 0 || now - emptyAt < DeletedAfter;
-                    flushAt = exists ? flushAt : now + (page.From == now ? route.Wait.TotalSeconds : 0);
+                    flushAt = exists ? flushAt : now + (page.From == now ? Wait : 0);
                     held[page.Identity] = page;
                 }
             }
@@ -66,9 +60,9 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing)
                 continue;
             }
 
-            flushAt = now + route.Interval.TotalSeconds;
+            flushAt = now + interval;
             emptyAt = held.Count > 0 ? now : emptyAt;
-            var shown = held.Values.Where(page => !IsInhibited(page, all, now)).ToLookup(page => IsFiring(page, now));
+            var shown = held.Values.ToLookup(page => IsFiring(page, now));
             var (fires, ends) = (
                 shown[true].Select(page => page.Identity).ToHashSet(),
                 shown[false].Select(page => page.Identity).ToHashSet()
@@ -92,11 +86,4 @@ internal sealed class AlertmanagerModel(AlertmanagerRouting routing)
     }
 
     private static bool IsFiring(SentPage page, int now) => page.From <= now && !(page.To <= now);
-
-    /// <summary>Prometheus sends the alerts of one evaluation rule by rule, so a flush in that second can miss the
-    /// source.</summary>
-    private bool IsInhibited(SentPage page, IReadOnlyList<SentPage> all, int now) =>
-        all.Any(source =>
-            IsFiring(source, now) && source.From < now && routing.Inhibits(source.GetLabel, page.GetLabel)
-        );
 }

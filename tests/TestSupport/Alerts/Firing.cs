@@ -5,6 +5,9 @@ namespace ClustermgrExporter.Tests.Support;
 /// <param name="Labels">The labels that identify the alert instance, without the severity.</param>
 internal sealed partial record Firing(string Alert, string Severity, string Labels, TimeSpan From, TimeSpan To)
 {
+    /// <summary>The name of the ticket that the alert delivers, or else of the alert.</summary>
+    public string Name => Alert == "Ticket" ? GetLabel("ticket") : Alert;
+
     public string Cluster => ClusterLabel().Match(Labels).Value;
 
     public string GetLabel(string name) =>

@@ -109,60 +109,30 @@ internal sealed partial record PromtoolRules(ImmutableArray<ShippedRule> All)
         );
     }
 
-    private static PromtoolRules Parse(string text)
-    {
-        // Join the lines of each quoted annotation, as YAML does.
-        text = Regex.Replace(
-            text,
-            @"(?m)^ {6}\w+: (&\w+ )?'[^']*'$",
-            quoted => Regex.Replace(quoted.Value, @"\n *", " ")
-        );
-        // Inline YAML anchors, so that each rule can be used without the rule that defines the anchor.
-        foreach (Match shared in Shared().Matches(text))
-        {
-            text = text.Replace($": *{shared.Groups[1]}\n", $": {shared.Groups[2]}\n", StringComparison.Ordinal)
-                .Replace($"&{shared.Groups[1]} ", "", StringComparison.Ordinal);
-        }
-        var mapping = Regex.Match(text, @": &(\w+)\n((?: {6}.*\n)+)");
-        var entries = mapping
-            .Groups[2]
-            .Value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-        text = text.Replace(
-                $": *{mapping.Groups[1]}\n",
-                $": {{ {string.Join(", ", entries)} }}\n",
-                StringComparison.Ordinal
-            )
-            .Replace($" &{mapping.Groups[1]}\n", "\n", StringComparison.Ordinal);
-
-        var starts = Start().Matches(text);
-        var ends = starts.Skip(1).Select(next => next.Index).Append(text.Length);
-        return new PromtoolRules([
-            .. starts.Zip(
-                ends,
-                (start, end) =>
-                {
-                    var lines = text[start.Index..end]
-                        .Split('\n')
-                        .TakeWhile(line => !line.StartsWith("- name:", StringComparison.Ordinal));
-                    var isAlert = start.Groups[1].Value == "alert";
-                    return new ShippedRule(
-                        isAlert ? start.Groups[2].Value[AlertTimeline.Prefix.Length..] : start.Groups[2].Value,
-                        isAlert,
-                        string.Join('\n', lines).TrimEnd() + "\n"
-                    );
-                }
-            ),
+    /// <summary>Writes out the YAML aliases of the annotations, so that each rule can be used alone.</summary>
+    private static PromtoolRules Parse(string text) =>
+        new([
+            .. from YamlMappingNode list in AlertFiles.Parse(text).List("groups")
+            from YamlMappingNode rule in list.List("rules")
+            let isAlert = rule.Children.ContainsKey("alert")
+            let body = Body().Match(text, text.LastIndexOf('\n', (int)rule.Start.Index) + 1).Value
+            select isAlert
+                ? new ShippedRule(rule.Text("alert")[AlertTimeline.Prefix.Length..], true, body + FormatTexts(rule))
+                : new ShippedRule(rule.Text("record"), false, body),
         ]);
+
+    private static string FormatTexts(YamlMappingNode alert)
+    {
+        var texts = alert.Map("annotations").Children.ToDictionary(text => $"{text.Key}", text => $"{text.Value}");
+        return $"    annotations: {JsonSerializer.Serialize(texts)}\n";
     }
 
     [GeneratedRegex(@"\[([0-9]+[smhd])\]")]
     private static partial Regex Range();
 
-    [GeneratedRegex(": &(\\w+) (.*)$", RegexOptions.Multiline)]
-    private static partial Regex Shared();
-
-    [GeneratedRegex("^  - (alert|record): (\\S+)", RegexOptions.Multiline)]
-    private static partial Regex Start();
+    /// <summary>Matches a rule up to its annotations.</summary>
+    [GeneratedRegex(@"  - .*\n(?:    (?!annotations:).*\n)*")]
+    private static partial Regex Body();
 
     [GeneratedRegex("(?<![A-Za-z0-9_:])clustermgr_[a-z_]+(?![a-z_:])")]
     private static partial Regex Metric();

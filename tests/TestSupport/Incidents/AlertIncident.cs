@@ -36,6 +36,16 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>The tickets that the compact rules must deliver as ClustermgrTicket, sorted.</summary>
     public IEnumerable<string> Tickets => Matrix.TicketNames.Intersect(Raises).Remove(OnlyClassic);
 
+    /// <summary>The names of all pages and tickets.</summary>
+    public IEnumerable<string> Alerts =>
+        (Pages ?? [])
+            .Concat(Tickets)
+            .Concat(
+                Raises.Where(name =>
+                    Matrix.Compact.All.Any(rule => rule.ShortName == name && rule.Severity == "warning")
+                )
+            );
+
     /// <summary>A ticket that becomes due when no exporter is left to decide it.</summary>
     public string OnlyClassic { get; init; } = "";
 

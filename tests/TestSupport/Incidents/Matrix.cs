@@ -110,7 +110,7 @@ internal static class Matrix
 
     private static InputSeries PlaySecond(AlertIncident second) =>
         IncidentRun
-            .Play(second, second.Watching, "second")
+            .Play(second with { DecidesTickets = true }, second.Watching, "second")
             .Renamed(series => second.IsNamesake ? series.Replace("cluster=\"second\"", "cluster=\"prod\"") : series);
 
     private static InputSeries PlayHealthy(AlertIncident like) =>

@@ -23,13 +23,13 @@ internal static class RecordedIncidents
             or "leader-hung"
             or "leader-killed"
             or "leadership-transfer" => ["DiskBroken"],
-            "quorum-lost" => ["DiskBroken", "Outage", "QuorumLost"],
-            "disks-expired" => ["ClientsCannotWrite", "DiskBroken", "Outage"],
+            "quorum-lost" => ["DiskBroken", "QuorumDown"],
+            "disks-expired" => ["AllClientsFail", "DiskBroken"],
             _ => [],
         };
 
     public static AlertTimeline Timeline(string recording) =>
-        Timelines.GetOrAdd(recording, _ => new(() => Play(recording).Evaluate(Matrix.Rules))).Value;
+        Timelines.GetOrAdd(recording, _ => new(() => Play(recording).Evaluate(Matrix.Compact))).Value;
 
     /// <summary>Replays a recording with a scrape every 5 s, because the recordings are short.</summary>
     public static InputSeries Play(string name)
