@@ -278,13 +278,6 @@ groups:
         last_over_time(cubefs_cluster_page:clustermgr_page:min{page!="test_page"}[1h])) == 1
         and on (cubefs_cluster, exported_cluster, page, subject)
           label_replace(last_over_time(clustermgr_page_info[1d]), "cubefs_cluster", "$1", "cluster", "(.+)")
-      # It is firing in the classic rules, or in the compact rules of 1.5.0: take it over.
-      or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(
-        last_over_time(cluster_page:clustermgr_page:min[1d]) == 1
-          and on (cluster, exported_cluster, page, subject) last_over_time(ALERTS{page!="",cubefs_cluster=""}[2m]),
-        "cubefs_cluster", "$1", "cluster", "(.+)"))
-        unless on (cubefs_cluster, exported_cluster, page, subject)
-          last_over_time(cubefs_cluster_page:clustermgr_page:min[3m])
 
 - name: clustermgr-records
   interval: 30s

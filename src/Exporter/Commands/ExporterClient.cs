@@ -98,7 +98,7 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
 
 internal sealed record ApiError(string Error);
 
-/// <param name="Reports">Null if reports were not requested, or if the exporter is older than 1.2.0.</param>
+/// <param name="Reports">Null if reports were not requested.</param>
 internal sealed record ApiClusterList(
     ApiListedCluster[] Clusters,
     ApiClusterResponse[]? Reports = null,
@@ -113,15 +113,15 @@ internal sealed record ApiListedCluster(
     bool PolledOnce = true
 );
 
-/// <summary>The fields of a cluster that commands use. Exporters before 1.2.0 send no incidents.</summary>
+/// <summary>The fields of a cluster that commands use.</summary>
 internal sealed record ApiCluster(
     bool Sidecar,
     string Verdict,
     int Pages,
     int Tickets,
     ApiName[] MemberList,
+    ApiIncident[] Incidents,
     ApiService[]? Services = null,
-    ApiIncident[]? Incidents = null,
     ApiNodeType[]? NodeTypes = null
 );
 

@@ -84,27 +84,8 @@ internal static class HistoryCommand
         catch (ExporterException e)
         {
             return session.Fail(
-                e switch
-                {
-                    { Status: null } => $"{e.Message}; name a running exporter with {ExporterFlags.Name}=URL",
-                    { Status: HttpStatusCode.NotFound } when !await HasHistoryAsync(client, ct) =>
-                        $"the exporter at {exporter.Url} keeps no history; upgrade it to 1.3.0 or later",
-                    _ => e.Message,
-                }
+                e.Status is null ? $"{e.Message}; name a running exporter with {ExporterFlags.Name}=URL" : e.Message
             );
-        }
-    }
-
-    private static async Task<bool> HasHistoryAsync(ExporterClient client, CancellationToken ct)
-    {
-        try
-        {
-            await client.GetIncidentsAsync("since=1s", ct);
-            return true;
-        }
-        catch (ExporterException e)
-        {
-            return e.Status != HttpStatusCode.NotFound;
         }
     }
 

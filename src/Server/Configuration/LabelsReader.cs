@@ -41,15 +41,11 @@ internal static class LabelsReader
         "task",
     ];
 
-    /// <summary>Label names that metrics gained later. They only cause a warning, so older configurations still
-    /// load.</summary>
+    /// <summary>Label names of the series about conditions and pages. They work if every scrape has honor_labels.</summary>
     public static readonly ImmutableArray<string> Discouraged =
     [
         "condition",
-        "leader_node",
         "page",
-        "raft_role",
-        "raft_term",
         "scope",
         "subject",
         "text",

@@ -233,7 +233,6 @@ internal static class MemberConditions
                     "Blobnode heartbeats block on it, so running hosts expire one after the other."
                 )
             )
-            // HeartbeatsWait is never exported as 0: rules of older releases check only that the series exists.
             .Concat(
                 analysis.Members.Any(member => member.BlocksHeartbeats) ? [ConditionKind.HeartbeatsWait.Yes()] : []
             );

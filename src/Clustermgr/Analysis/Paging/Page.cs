@@ -30,9 +30,6 @@ public sealed record Page(
     ImmutableArray<string> Conditions
 )
 {
-    /// <summary>Unused. Version 1.5.0 cannot read a stored page without this field.</summary>
-    public Impact Felt { get; } = Impact.None;
-
     /// <summary>Null unless clients fail, or soon will.</summary>
     public OutageScope? Scope { get; init; }
 

@@ -156,7 +156,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         };
     }
 
-    private bool MeasuresTheSame(SidecarReport peer) => !Access.Except(peer.Access ?? []).Any();
+    private bool MeasuresTheSame(SidecarReport peer) => !Access.Except(peer.Access).Any();
 
     private static PageCandidate AssumeLostQuorum(ConditionKind needs) =>
         new(new(PageKind.QuorumDown), PageTrigger.ClusterBlind, null, needs) { Scope = OutageScope.Cluster };

@@ -5,7 +5,7 @@ public enum SidecarState
     NeverSeen,
     Voting,
 
-    /// <summary>An exporter answers, but is older, needs a login, or watches another cluster.</summary>
+    /// <summary>An exporter answers, but needs a login, or watches another cluster.</summary>
     WithoutVote,
 
     /// <summary>The same report keeps arriving, as from a sidecar that has stopped polling.</summary>
@@ -42,7 +42,7 @@ public sealed record SidecarRecord(string Member, ulong Node, SidecarState State
         {
             { State: SidecarState.NeverSeen } => "has never answered",
             { State: SidecarState.WithoutVote } =>
-                "is older than 1.9.0, needs a login or a certificate, or has another cluster",
+                "needs a login or a certificate, or has another cluster",
             { State: SidecarState.Stalled } => "keeps answering with an old report",
             { State: SidecarState.Gone } => "does not answer",
             { Report.DeliveryFailure: { } failure } => $"cannot deliver alerts: {failure}",
@@ -57,7 +57,7 @@ public sealed record SidecarRecord(string Member, ulong Node, SidecarState State
         var repeats = report?.PolledAt == LastReport?.PolledAt ? Repeats + 1 : 0;
         var unchanged = repeats * QueryInterval;
         var state =
-            report?.PolledAt is null ? SidecarState.WithoutVote
+            report is null ? SidecarState.WithoutVote
             : unchanged > MaxUnchanged && unchanged > 2 * pollInterval ? SidecarState.Stalled
             : SidecarState.Voting;
         return new(Member, Node, state, report) { Repeats = repeats };

@@ -9,8 +9,8 @@ namespace Clustermgr.Sources.Sidecars;
 /// <param name="Sending">The labels of each alert that the sidecar keeps firing in Alertmanager, as one text.</param>
 /// <param name="NodeId">Null while the sidecar cannot read its member.</param>
 /// <param name="DeliveryFailure">Why no Alertmanager accepts its alerts; null if one does.</param>
-/// <param name="PolledAt">When its newest response arrived, by its own clock; null in version 1.8.0.</param>
-/// <param name="Access">The access services whose requests it measures; null in version 1.8.0.</param>
+/// <param name="PolledAt">When its newest response arrived, by its own clock.</param>
+/// <param name="Access">The access services whose requests it measures.</param>
 /// <param name="SteadySeconds">For how long it has run without being cut off; null unless it can send alerts.</param>
 public sealed record SidecarReport(
     string Cluster,
@@ -18,10 +18,10 @@ public sealed record SidecarReport(
     IReadOnlyList<PageLabels> Clear,
     IReadOnlyList<string> Sending,
     IReadOnlyList<PeerSummary> Peers,
+    string PolledAt,
+    IReadOnlyList<string> Access,
     string? NodeId = null,
     string? DeliveryFailure = null,
-    string? PolledAt = null,
-    IReadOnlyList<string>? Access = null,
     string? NameClashFix = null,
     int? SteadySeconds = null
 );

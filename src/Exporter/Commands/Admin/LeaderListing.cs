@@ -65,8 +65,4 @@ internal static class LeaderListing
 }
 
 /// <param name="TransferTo">The target node of a leadership transfer; null if none is in progress.</param>
-internal sealed record LeadingMember(string Node, string Member, string Term, string? TransferTo)
-{
-    [JsonPropertyName("transfer_to")]
-    public string? OldTransferTo => TransferTo;
-}
+internal sealed record LeadingMember(string Node, string Member, string Term, string? TransferTo);

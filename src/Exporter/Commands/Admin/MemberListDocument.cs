@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace ClustermgrExporter.Commands.Admin;
 
 /// <param name="NotListed">Members that are configured but missing from the leader's peer list.</param>
@@ -10,9 +8,4 @@ internal sealed record MemberListDocument(
     int? Quorum,
     ImmutableArray<ListedMember> Members,
     ImmutableArray<string> NotListed
-)
-{
-    // The snake_case field names of earlier releases are kept for existing scripts.
-    [JsonPropertyName("not_listed")]
-    public ImmutableArray<string> OldNotListed => NotListed;
-}
+);

@@ -82,11 +82,4 @@ internal sealed record ListedMember(
     ulong? LagEntries,
     bool? Heard,
     string? Answers
-)
-{
-    [JsonPropertyName("raft_host")]
-    public string OldRaftHost => RaftHost;
-
-    [JsonPropertyName("lag_entries")]
-    public string? OldLagEntries => LagEntries?.ToString(CultureInfo.InvariantCulture);
-}
+);

@@ -11,8 +11,8 @@ internal static class AlertingCommand
 {
     private const string Name = "ClustermgrTest";
 
-    /// <summary>Must exceed the longest group_wait in alertmanager.example.yaml: Alertmanager sends no notification for
-    /// an alert that resolves within group_wait.</summary>
+    /// <summary>Must exceed the group_wait of any route: Alertmanager sends no notification for an alert that
+    /// resolves within group_wait.</summary>
     private static readonly TimeSpan AlertLifetime = TimeSpan.FromMinutes(15);
 
     public static Command Create()
@@ -22,8 +22,6 @@ internal static class AlertingCommand
             "--severity=SEVERITY",
             "page or ticket, as your rules label them, or any other (default: ticket). Example: --severity=page"
         );
-        // --keep has no effect. It is still accepted so that existing scripts keep working.
-        var keep = new Option<bool>("--keep") { Hidden = true };
         var output = OutputFlag.Create();
         return new Command("alerting", "Send an example alert, or print the notification template.")
         {
@@ -37,7 +35,7 @@ internal static class AlertingCommand
 
                 Exit code: 0 every Alertmanager accepted it, 1 not all did, or the file is invalid, 2 a flag is invalid.
                 """,
-                [file, severity, keep, output],
+                [file, severity, output],
                 (values, session) =>
                 {
                     var path = values.Text(file)?.Text ?? SourceFlags.DefaultFile;

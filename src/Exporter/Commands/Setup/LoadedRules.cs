@@ -75,9 +75,7 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
     {
         if (loaded.Find(rule => $"{rule["name"]}" == "ClustermgrRulesOutdated") is not { } outdated)
         {
-            return loaded.Exists(rule => $"{rule["query"]}".Contains("clustermgr_page", StringComparison.Ordinal))
-                ? Check.Warn(Link, "their version is unknown: RulesOutdated was dropped, or the file is cut off", Fix)
-                : Check.Fail(Link, "they are from an older release", Fix);
+            return Check.Warn(Link, "their version is unknown: RulesOutdated was dropped, or the file is cut off", Fix);
         }
         var found = $"{outdated["query"]}".Trim().Split(' ')[^1];
         return found == $"{version}"
@@ -106,7 +104,7 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
             );
     }
 
-    /// <summary>The exporter applies the durations of the alert Ticket. The rules of 1.7.0 do so too.</summary>
+    /// <summary>The exporter applies the durations of the alert Ticket. Rules that were printed with --set do so too.</summary>
     private Check? FindDoubleDelay()
     {
         var ticket = loaded.Find(rule => $"{rule["name"]}" == Ticket.AlertName);

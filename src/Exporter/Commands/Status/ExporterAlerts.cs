@@ -1,8 +1,6 @@
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Verdicts;
-using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Status;
 
@@ -42,20 +40,15 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     /// exporter.</summary>
     public string? Runbooks { get; init; }
 
-    public ImmutableArray<string> PageSeverities { get; init; } = [];
-
     /// <summary>A ticket about the exporter itself does not count for a cluster.</summary>
     public AlertCounts Count(string cluster) =>
         AlertCounts.Of(
             from alert in List.Of(cluster)
-            where IsPage(alert) || alert.Labels.Contains(new("cluster", cluster))
-            select (IsPage(alert), alert.FiresAt is null)
+            where alert.Page || alert.Labels.Contains(new("cluster", cluster))
+            select (alert.Page, alert.FiresAt is null)
         );
 
     public bool? IsPageFiring(string cluster) => List.At is null ? null : Count(cluster).FiringPages > 0;
-
-    private bool IsPage(AlertDocument alert) =>
-        alert.Page ?? alert.Labels.Any(label => label.Name == "severity" && PageSeverities.Contains(label.Value));
 
     /// <summary>Returns these alerts if the exporter polls the cluster, otherwise an empty result with an
     /// explanation.</summary>
@@ -71,7 +64,6 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     /// <param name="clusters">The clusters for which to fetch the exporter's report too.</param>
     public static async Task<ExporterAlerts> FetchAsync(
         ExporterAddress exporter,
-        ImmutableArray<string> pageSeverities,
         IEnumerable<string> clusters,
         CancellationToken ct
     )
@@ -83,7 +75,6 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
             alerts = Read(await client.GetAlertsAsync(ct)) with
             {
                 Runbooks = exporter.Socket is null ? $"{exporter.Url}runbooks#" : null,
-                PageSeverities = pageSeverities,
             };
             return await alerts.ReadClustersAsync(client, [.. clusters], ct);
         }
@@ -111,16 +102,10 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         var withReports = !wanted.IsEmpty && List.At is not null;
         var list = await client.GetClustersAsync(withReports, ct);
         var watching = this with { Clusters = [.. list.Clusters.Select(cluster => cluster.Name)] };
-        var pages = list.Reports?.ToList() ?? [];
-        // Exporter 1.1.0 has no bulk endpoint and needs one request per cluster.
-        foreach (var cluster in withReports && list.Reports is null ? wanted.Intersect(watching.Clusters) : [])
-        {
-            pages.Add(await client.GetClusterAsync(cluster, ApiEndpoints.Report, ct));
-        }
         return watching with
         {
             // Skip the reports of sidecars that poll only their own member.
-            Reports = pages
+            Reports = (list.Reports ?? [])
                 .Where(page => !page.Facts.Sidecar && page.Report is { } report && wanted.Contains(report.Cluster))
                 .Select(page => new WatchedCluster(page, page.Report!, watching))
                 .ToImmutableDictionary(cluster => cluster.Cluster, StringComparer.Ordinal),
@@ -139,7 +124,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         names = names.IsEmpty
             ? [.. (await client.GetClustersAsync(withReports: false, ct)).Clusters.Select(cluster => cluster.Name)]
             : names;
-        var alerts = await FetchAsync(exporter, ExporterConfig.DefaultPageSeverities, names, ct);
+        var alerts = await FetchAsync(exporter, names, ct);
         return names.IsEmpty
             ? throw new ExporterException("the exporter watches no cluster")
             :
@@ -161,7 +146,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         list.At is not null
             ? new(list, null)
             : CreateUnknown(
-                "the exporter has just started, or is older than this program",
+                "the exporter has just started",
                 "the exporter has not evaluated its alerts"
             );
 }

@@ -184,7 +184,6 @@ internal static class StatusCommand
         }
         var fetching = ExporterAlerts.FetchAsync(
             exporter,
-            config.PageSeverities,
             options.Scans ? [] : config.Clusters.Select(cluster => cluster.Name),
             ct
         );

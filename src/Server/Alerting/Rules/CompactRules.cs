@@ -13,10 +13,9 @@ internal static class CompactRules
     [
         Ticket.AlertName,
         "cluster:clustermgr_retired:bool",
-        // A site may still have a rules file that records these under the label cluster.
-        .. from level in (string[])["cubefs_cluster", "cluster"]
-        from name in (string[])["watched:bool", "unwatched:bool", "unwatched:count"]
-        select $"{level}:clustermgr_{name}",
+        "cubefs_cluster:clustermgr_watched:bool",
+        "cubefs_cluster:clustermgr_unwatched:bool",
+        "cubefs_cluster:clustermgr_unwatched:count",
     ];
 
     private static readonly string[] TicketSources = ["shared.yaml", "scheduler-down.yaml", "tickets.yaml"];

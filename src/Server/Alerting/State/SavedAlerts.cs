@@ -8,7 +8,7 @@ using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Alerting.State;
 
-/// <summary>The content of the alert state file. Every release must be able to read this format, version 1.</summary>
+/// <summary>The content of the alert state file. Every later release must be able to read it.</summary>
 /// <param name="Sends">Whether the exporter was sending alerts rather than standing by.</param>
 internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sends, ImmutableArray<SavedAlert> Alerts)
 {
@@ -31,9 +31,6 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
 
     /// <summary>The alerts delivered to each Alertmanager; empty in files written before version 1.1.</summary>
     public ImmutableArray<SentAlert> Sent { get; set; } = [];
-
-    /// <summary>Always empty. Releases before 1.0 cannot read the file without this field.</summary>
-    public Dictionary<string, ImmutableArray<string>> Told { get; init; } = [];
 
     /// <summary>Returns how long the exporter was down at least. Never negative, even if the clock was set
     /// back.</summary>

@@ -75,12 +75,6 @@ internal static class RaftFamilies
             stat => stat.Raft.RaftApplied
         ),
         PerStat(
-            "clustermgr_raft_raft_applied_index",
-            "Older name of clustermgr_raft_storage_applied_index.",
-            "raft_status.raft_applied.",
-            stat => stat.Raft.RaftApplied
-        ),
-        PerStat(
             "clustermgr_raft_applying_batches",
             "Batches of log entries that wait to be applied, at most 128.",
             "raft_status.applying_length. Needs CubeFS v3.3 or later.",

@@ -3,14 +3,13 @@ using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Status.Documents;
 
-/// <param name="Page">Null in the response of an exporter before 1.7.0.</param>
 internal sealed record AlertDocument(
     string Name,
     string State,
     ImmutableArray<LabelDocument> Labels,
     string Since,
     string? FiresAt,
-    bool? Page = null
+    bool Page
 )
 {
     public static AlertDocument Create(Alert alert) =>

@@ -63,10 +63,10 @@ internal sealed record ExporterDocument(
             [.. clear.Select(key => key.ToLabels())],
             alerting.Sending,
             [.. snapshot.Sidecars.Select(peer => new PeerSummary(peer.Member, peer.IsDown, peer.Problem))],
-            member.Up ? $"{member.NodeId}" : null,
-            alerting.DeliveryFailure,
             JsonText.FormatTime(snapshot.WallClockAt),
             [.. analysis.Sidecar.Access],
+            member.Up ? $"{member.NodeId}" : null,
+            alerting.DeliveryFailure,
             poller.Cluster.NameClashFix,
             alerting.SteadySeconds
         );

@@ -155,20 +155,6 @@ internal sealed partial class RuleEditor(
     private string? SetThreshold(RuleFile file, string alert, RuleChange change)
     {
         var (key, value) = (change.Key!, change.Value);
-        if ($"{alert}.{key}" == RuleThresholds.Retired)
-        {
-            warn(
-                change,
-                $"--set {RuleThresholds.Retired} has no effect any more: the alert compares the usable chunks "
-                    + "with those that repairs need"
-            );
-            return null;
-        }
-        // Earlier releases took this threshold in hours; keep accepting that key.
-        if (key == "hours" && double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var hours))
-        {
-            (key, value) = ("seconds", (hours * 3600).ToString(CultureInfo.InvariantCulture));
-        }
         var thresholds = RuleThresholds.All.Where(threshold => threshold.Alert == alert).ToList();
         if (thresholds.Find(candidate => candidate.Name == key) is not { } threshold)
         {

@@ -4,9 +4,6 @@ namespace ClustermgrExporter.Alerting.Rules.Editing;
 /// as "# threshold: days" follows the number.</summary>
 internal static class RuleThresholds
 {
-    /// <summary>A threshold of an earlier release. Setting it has no effect and prints a warning.</summary>
-    public const string Retired = "RepairHasNoTarget.share";
-
     public static readonly ImmutableArray<RuleThreshold> All =
     [
         new("LeaderFlapping", "share", 0.05, 0.9, "share of ten minutes"),
