@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes everything that is generated: the rules files from alerts/source, the dashboards from dashboards/source,
+# Writes everything that is generated: the rules file from alerts/source, the dashboards from dashboards/source,
 # docs/metrics.md, the other generated parts of the manual, and the golden files. Needs jsonnet and jq.
 # Read the diff before you commit it.
 #   tests/regenerate.sh                       everything; this plays all incidents
@@ -7,15 +7,9 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-generate() {
-  local rules
-  rules=$(cd alerts/source && awk -f generate.awk "$1")
-  printf '%s\n' "$rules" >"alerts/$2"
-}
-
-# The program embeds the rules files and the dashboards, so they come first.
-generate classic.yaml clustermgr.rules.yaml
-generate compact.yaml clustermgr-compact.rules.yaml
+# The program embeds the rules file and the dashboards, so they come first.
+rules=$(awk -f alerts/source/generate.awk alerts/source/rules.yaml)
+printf '%s\n' "$rules" >alerts/clustermgr.rules.yaml
 for name in fleet cluster exporter; do
   dashboard=$(dashboards/source/generate.sh $name)
   printf '%s\n' "$dashboard" >dashboards/$name.json

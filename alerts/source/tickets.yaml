@@ -1,12 +1,88 @@
-## The tickets of both profiles, and the two alerts that test the classic pipeline: TestPage and Watchdog.
-## They use the records and anchors of shared.yaml. After a change, run tests/regenerate.sh.
-- name: clustermgr-tickets
-  interval: 30s
+# The tickets about a cluster. The exporter evaluates these rules every 10 s, for each cluster separately, and exports
+# the result as clustermgr_ticket. Prometheus never loads this file: its rule ClustermgrTicket delivers that series.
+#
+# The analysis decides most conditions, and a rule sets how long one must last. last_over_time bridges a failed poll, or
+# a restart of the exporter. Each ticket is sent with the severity of ClustermgrTicket.
+#
+# Annotations cannot see their alert's name, so the shared runbook link uses the label condition. A ticket that is not
+# named after a condition passes its name with label_replace.
+anchors:
+- &runbook '{{ or $externalLabels.docs_url (printf "clustermgr:url and on (job, instance) clustermgr_up{cluster=%q} or on () clustermgr:url or vector(0)" $labels.cluster | query | first | label "url") }}/runbooks.md?cluster={{ $labels.cluster | urlquery }}#clustermgr{{ or $labels.alertname $labels.condition | reReplaceAll "^Clustermgr|_" "" | toLower }}'
+- &dashboard '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}{{ else }}{{ with printf "clustermgr:url and on (job, instance) clustermgr_up{cluster=%q}" $labels.cluster | query }}{{ . | first | label "url" }}/?cluster={{ $labels.cluster | urlquery }}{{ end }}{{ end }}'
+- &title '{{ $labels.cluster }}: {{ with printf "clustermgr_condition_info{cluster=%q,exported_cluster=%q,condition=%q,member=%q,peer=%q,host=%q,idc=%q,task=%q,disk_id=%q}" $labels.cluster $labels.exported_cluster $labels.condition $labels.member $labels.peer $labels.host $labels.idc $labels.task $labels.disk_id | query }}{{ with . | sortByLabel "text" | first }}{{ or .Labels.title .Labels.text }}{{ end }}{{ else }}{{ reReplaceAll "_" " " $labels.condition }}{{ end }}'
+- &text '{{ $info := printf "clustermgr_condition_info{cluster=%q,exported_cluster=%q,condition=%q,member=%q,peer=%q,host=%q,idc=%q,task=%q,disk_id=%q}" $labels.cluster $labels.exported_cluster $labels.condition $labels.member $labels.peer $labels.host $labels.idc $labels.task $labels.disk_id }}{{ with query $info }}{{ . | sortByLabel "text" | first | label "text" }}{{ else }}{{ with printf "last_over_time(%s[5m]) and on (job, instance) clustermgr_condition{cluster=%q,exported_cluster=%q}" $info $labels.cluster $labels.exported_cluster | query }}Recovered. The alert resolves within minutes unless the fault returns.{{ else }}{{ with printf "last_over_time(%s[2m])" $info | query }}{{ . | sortByLabel "text" | first | label "text" }}{{ else }}No exporter can confirm this at the moment.{{ end }}{{ end }}{{ end }}'
+- &impact '{{ with printf "max(clustermgr_condition_impact{cluster=%q,exported_cluster=%q,condition=%q})" $labels.cluster $labels.exported_cluster $labels.condition | query }}{{ . | first | value }}{{ else }}0{{ end }}'
+- &condition
+      runbook_url: *runbook
+      dashboard_url: *dashboard
+      summary: *title
+      description: *text
+      impact: *impact
+- &disk '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} disk show {{ $labels.disk_id }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
+- &volumes '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} status {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }} --volumes'
+- &exporter_page '{{ with $externalLabels.grafana_url }}{{ . }}/d/clustermgr-exporter{{ else }}{{ with query "clustermgr:url == 1" }}{{ . | first | label "url" }}/{{ end }}{{ end }}'
+
+groups:
+- name: clustermgr-inputs
   rules:
-  - record: cluster:clustermgr_chunks_free:ratio
+  - record: cluster:clustermgr_raft_term:max
+    expr: max by (cluster, exported_cluster) (last_over_time(clustermgr_raft_term[1m]))
+
+  - record: cluster_node_type:clustermgr_space_writable_bytes:max
+    expr: max by (cluster, exported_cluster, node_type) (last_over_time(clustermgr_space_writable_bytes[5m]))
+
+  - record: cluster_node_type:clustermgr_space_total_bytes:max
+    expr: max by (cluster, exported_cluster, node_type) (last_over_time(clustermgr_space_total_bytes[5m])) > 0
+
+  - record: cluster_node_type:clustermgr_space_capacity_bytes:max
     expr: |
-      sum by (cluster, exported_cluster) (max by (cluster, exported_cluster, idc) (last_over_time(clustermgr_chunks_free{node_type="blobnode"}[5m])) and cluster_idc:clustermgr_chunks_free:ratio)
-      / sum by (cluster, exported_cluster) (max by (cluster, exported_cluster, idc) (last_over_time(clustermgr_chunks{node_type="blobnode"}[5m])) and cluster_idc:clustermgr_chunks_free:ratio)
+      max by (cluster, exported_cluster, node_type) (last_over_time(clustermgr_space_capacity_bytes[5m])) > 0
+      or cluster_node_type:clustermgr_space_total_bytes:max
+
+  - record: cluster_node_type:clustermgr_space_writable:ratio
+    expr: cluster_node_type:clustermgr_space_writable_bytes:max / cluster_node_type:clustermgr_space_capacity_bytes:max
+
+  # The fill rate comes from the used space: writable space moves in steps of 1 TiB, and free space falls when disks
+  # fail.
+  - record: cluster_node_type:clustermgr_space_fill_bytes_per_second:1h
+    expr: |
+      (max by (cluster, exported_cluster, node_type) (last_over_time(clustermgr_space_used_bytes[5m]))
+        - max by (cluster, exported_cluster, node_type) (last_over_time(clustermgr_space_used_bytes[5m] offset 1h))) / 3600
+      * cluster_node_type:clustermgr_space_capacity_bytes:max / cluster_node_type:clustermgr_space_total_bytes:max
+
+  # When a unit last left the disk. A restarted exporter does not know that time, so the previous value is kept.
+  - record: cluster_disk_task:clustermgr_disk_migration_advanced:timestamp_seconds
+    expr: |
+      max by (cluster, exported_cluster, disk_id, task) (
+        last_over_time(clustermgr_disk_migration_advanced_timestamp_seconds[5m])
+        and ignoring (state) last_over_time(clustermgr_disk_migration_jobs{state="done"}[5m]) > 0
+      )
+      or
+      last_over_time(cluster_disk_task:clustermgr_disk_migration_advanced:timestamp_seconds[10m])
+        and on (cluster, exported_cluster, disk_id, task) last_over_time(clustermgr_disk_migration_advanced_timestamp_seconds[5m])
+      or
+      max by (cluster, exported_cluster, disk_id, task) (last_over_time(clustermgr_disk_migration_advanced_timestamp_seconds[5m]))
+
+  - record: clustermgr:up
+    expr: last_over_time(clustermgr_up[1m])
+
+  # Each condition that is known: 0 false, 1 true. While a condition is unknown (2), or no member answers, its firing
+  # ticket keeps firing.
+  - record: cluster:clustermgr_condition:best
+    expr: |
+      min by (cluster, exported_cluster, condition, member, peer, host, idc, task, disk_id) (
+        clustermgr_condition
+        or last_over_time(clustermgr_condition[1m]) unless on (cluster, exported_cluster, job, instance) clustermgr_condition{condition="cluster_blind"}) < 2
+      or on (cluster, exported_cluster, condition) (
+        max by (cluster, exported_cluster, condition, member, peer, host, idc, task, disk_id) (ALERTS{alertstate="firing",condition!=""})
+        unless on (cluster, exported_cluster, condition) (
+        ALERTS{alertstate="firing",condition!=""} and on (cluster, exported_cluster) clustermgr_condition{condition="cluster_blind"} == 0
+        unless on (cluster, exported_cluster, condition)
+        count by (cluster, exported_cluster, condition) (clustermgr_condition == 2 and on (cluster, exported_cluster, job, instance) clustermgr_condition{condition="cluster_blind"} == 0)
+        >= on (cluster, exported_cluster) group_left count by (cluster, exported_cluster) (clustermgr_condition{condition="cluster_blind"} == 0)))
+
+  - record: cluster:clustermgr_leader_answers:bool
+    expr: max by (cluster, exported_cluster) (last_over_time(clustermgr_raft_state{state="leader"}[1m]) and on (cluster, exported_cluster, member) clustermgr:up == 1)
 
   - record: cluster_idc:clustermgr_chunks_usable:max
     expr: |
@@ -35,12 +111,21 @@
       max by (cluster, exported_cluster, task) (last_over_time(clustermgr_task_migration_jobs{state="total"}[5m]))
       - max by (cluster, exported_cluster, task) (last_over_time(clustermgr_task_migration_jobs{state="done"}[5m]))
 
+- name: clustermgr-tickets
+  rules:
+  - alert: ClustermgrSchedulerLeaderDown
+    expr: cluster:clustermgr_condition:best{condition="scheduler_leader_down"} == 1
+    for: 2m
+    keep_firing_for: 90s
+    labels: { severity: warning }
+    annotations: *condition
+
   - alert: ClustermgrRepairStalled
     expr: |
       label_replace(time() - max by (cluster, exported_cluster) (cluster_disk_task:clustermgr_disk_migration_advanced:timestamp_seconds{task="disk_repair"}) > 3600 # threshold: seconds
       and on (cluster, exported_cluster) last_over_time(clustermgr_task_switch{task="disk_repair",state="enabled"}[1m]) == 1, "alertname", "RepairStalled", "", "")
     for: 1h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -52,7 +137,7 @@
       label_replace(time() - max by (cluster, exported_cluster) (cluster_disk_task:clustermgr_disk_migration_advanced:timestamp_seconds{task="disk_drop"}) > 3600 # threshold: seconds
       and on (cluster, exported_cluster) last_over_time(clustermgr_task_switch{task="disk_drop",state="enabled"}[1m]) == 1, "alertname", "DropStalled", "", "")
     for: 1h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -62,7 +147,7 @@
   - alert: ClustermgrBlobMayBeLost
     expr: cluster:clustermgr_condition:best{condition="blob_may_be_lost"} == 1
     for: 1m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   # Deletions on a volume with a broken disk fail until its repair ends. A healthy cluster retries a few deletions.
@@ -72,7 +157,7 @@
       unless on (cluster, exported_cluster, task) label_replace(last_over_time(clustermgr_disk_info{state=~"broken|repairing"}[5m])
         or max by (cluster, exported_cluster) (last_over_time(clustermgr_blob_delete_failure_ratio[5m])) < 0.05, "task", "blob_delete", "", ""), "alertname", "RepairFailing", "", "")
     for: 30m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -84,41 +169,25 @@
       label_replace(cluster_task:clustermgr_migration_jobs_left:max{task=~"disk_repair|disk_drop"}
       > (cluster_task:clustermgr_migration_jobs_left:max{task=~"disk_repair|disk_drop"} offset 1h > 0), "alertname", "RepairQueueGrows", "", "")
     for: 2h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
       summary: 'the backlog of {{ $labels.task }} is growing in {{ $labels.cluster }}'
       description: '{{ $value }} jobs of {{ $labels.task }} are waiting, more than an hour ago.'
 
-  # Reports a disk that breaks while another one waits for its repair.
-  - alert: ClustermgrAnotherDiskBroken
-    expr: |
-      label_replace(max by (cluster, exported_cluster, disk_id) (last_over_time(clustermgr_disk_info{state="broken"}[1m]))
-      unless on (cluster, exported_cluster, disk_id) last_over_time(clustermgr_disk_info[5m] offset 5m)
-      and on (cluster, exported_cluster) last_over_time(clustermgr_disk_info[5m] offset 5m)
-      and on (cluster, exported_cluster) max_over_time(cluster:clustermgr_condition:best{condition="disk_broken"}[10m] offset 10m) == 1, "alertname", "AnotherDiskBroken", "", "")
-    for: 1m
-    keep_firing_for: 15m
-    labels: { severity: ticket }
-    annotations:
-      runbook_url: *runbook
-      dashboard_url: *dashboard
-      summary: 'disk {{ $labels.disk_id }} of {{ $labels.cluster }} is broken too'
-      description: '{{ with printf "clustermgr_condition_info{cluster=%q,exported_cluster=%q,condition=\"disk_broken\"}" $labels.cluster $labels.exported_cluster | query }}{{ . | sortByLabel "text" | first | label "text" }}{{ else }}It broke after another disk. Each has its own DiskBroken.{{ end }}'
-
   - alert: ClustermgrDiskNotReplaced
     expr: cluster:clustermgr_condition:best{condition="disk_not_replaced"} == 1
     for: 3d
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
-      command: &disk '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} disk show {{ $labels.disk_id }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
+      command: *disk
 
   - alert: ClustermgrUnitsLeftBehind
     expr: cluster:clustermgr_condition:best{condition="units_left_behind"} == 1
     for: 15m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       command: *disk
@@ -126,7 +195,7 @@
   - alert: ClustermgrTaskSwitchIneffective
     expr: cluster:clustermgr_condition:best{condition="task_switch_ineffective"} == 1
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task list {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
@@ -134,7 +203,7 @@
   - alert: ClustermgrTaskSwitchUnexpected
     expr: cluster:clustermgr_condition:best{condition="task_switch_unexpected"} == 1
     for: 15m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task {{ if eq $labels.task "blob_delete" }}list{{ else }}{{ with printf "clustermgr_task_switch_expected{cluster=%q,exported_cluster=%q,task=%q} == 1" $labels.cluster $labels.exported_cluster $labels.task | query }}enable{{ else }}disable{{ end }} {{ $labels.task }}{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
@@ -143,7 +212,7 @@
   - alert: ClustermgrTaskSwitchOff
     expr: cluster:clustermgr_condition:best{condition="task_switch_off"} == 1
     for: 24h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task {{ if eq $labels.task "blob_delete" }}list{{ else }}enable {{ $labels.task }}{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
@@ -157,7 +226,7 @@
       and cluster_node_type:clustermgr_space_writable:ratio < 0.3 # threshold: share
       and cluster_node_type:clustermgr_space_fill_bytes_per_second:1h offset 6h, "alertname", "WritableSpaceRunway", "", "")
     for: 1h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -167,7 +236,7 @@
   - alert: ClustermgrRepairReserveLow
     expr: cluster:clustermgr_condition:best{condition="repair_reserve_low"} == 1
     for: 1h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrIdcBottleneck
@@ -177,7 +246,7 @@
         == on (cluster, exported_cluster) group_left () min by (cluster, exported_cluster) (cluster_idc:clustermgr_chunks_usable:ratio)
       and on (cluster, exported_cluster) cluster:clustermgr_chunks_usable:ratio > 0.2, "alertname", "IdcBottleneck", "", "")
     for: 1h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -187,7 +256,7 @@
   - alert: ClustermgrVolumeOneLossLeft
     expr: cluster:clustermgr_condition:best{condition="volume_one_loss_left"} == 1
     for: 15m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       command: *volumes
@@ -196,13 +265,13 @@
     expr: cluster:clustermgr_condition:best{condition="disks_silent"} == 1
     for: 1h
     keep_firing_for: 6m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrNoSpareHost
     expr: label_replace(min by (cluster, exported_cluster, idc) (last_over_time(clustermgr_hosts_spare[5m])) <= 0, "alertname", "NoSpareHost", "", "")
     for: 15m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -212,13 +281,13 @@
   - alert: ClustermgrNoSpareDisk
     expr: cluster:clustermgr_condition:best{condition="no_spare_disk"} == 1
     for: 15m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrHostShortOfChunks
     expr: cluster:clustermgr_condition:best{condition="host_short_of_chunks"} == 1
     for: 15m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       command: *volumes
@@ -226,25 +295,25 @@
   - alert: ClustermgrNoIdleVolumes
     expr: cluster:clustermgr_condition:best{condition="no_idle_volumes"} == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrNoVolumes
     expr: cluster:clustermgr_condition:best{condition="no_volumes"} == 1
     for: 30m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrMemberDown
-    expr: label_replace(cluster:clustermgr_condition:best{condition=~"member_down|member_unwatched"} == 1, "alertname", "MemberDown", "", "")
+    expr: cluster:clustermgr_condition:best{condition="member_down"} == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrMemberListedTwice
     expr: label_replace(max by (cluster, exported_cluster, member, host) (last_over_time(clustermgr_member_duplicate_info[1m])), "alertname", "MemberListedTwice", "", "")
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -254,19 +323,19 @@
   - alert: ClustermgrMemberForwarding
     expr: cluster:clustermgr_condition:best{condition="member_forwarding"} == 1 unless on (cluster, exported_cluster, member) cluster:clustermgr_condition:best{condition="member_down"} == 0
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrMemberAuthRefused
     expr: cluster:clustermgr_condition:best{condition="member_auth_refused"} == 1 unless on (cluster, exported_cluster, member) cluster:clustermgr_condition:best{condition="member_down"} == 0
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrMemberIsolated
     expr: cluster:clustermgr_condition:best{condition="member_isolated"} == 1 unless on (cluster, exported_cluster) cluster:clustermgr_condition:best{condition="no_leader"} == 1
     for: 2m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrPeerLagging
@@ -274,7 +343,7 @@
       label_replace(min by (cluster, exported_cluster, peer, host) (last_over_time(clustermgr_raft_peer_lag_entries[1m])) > 1000 # threshold: entries
       unless on (cluster, exported_cluster, peer) (cluster:clustermgr_condition:best{condition=~"peer_.+"} == 1 or last_over_time(clustermgr_raft_peer_learner[1m]) == 1), "alertname", "PeerLagging", "", "")
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -284,13 +353,13 @@
   - alert: ClustermgrPeerNotReplicating
     expr: cluster:clustermgr_condition:best{condition="peer_not_replicating"} == 1 unless on (cluster, exported_cluster, peer) cluster:clustermgr_condition:best{condition="peer_away"} == 1
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrPeerSnapshot
     expr: cluster:clustermgr_condition:best{condition="peer_snapshot"} == 1
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrLearnerStuck
@@ -298,7 +367,7 @@
       label_replace(cluster:clustermgr_condition:best{condition="learner_stuck"} == 1 or on (cluster, exported_cluster, peer) min by (cluster, exported_cluster, peer, host) (last_over_time(clustermgr_raft_peer_lag_entries[1m])) > 1000 # threshold: entries
       and on (cluster, exported_cluster, peer) last_over_time(clustermgr_raft_peer_learner[1m]) == 1 unless on (cluster, exported_cluster, peer) cluster:clustermgr_condition:best{condition=~"peer_.+"} == 1, "alertname", "LearnerStuck", "", "")
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -308,7 +377,7 @@
   - alert: ClustermgrLeaderNotListed
     expr: label_replace(max by (cluster, exported_cluster, host) (last_over_time(clustermgr_leader_unlisted_info[1m])) == 1, "alertname", "LeaderNotListed", "", "")
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -318,13 +387,13 @@
   - alert: ClustermgrVoterMismatch
     expr: cluster:clustermgr_condition:best{condition="voter_mismatch"} == 1
     for: 30m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrTwoVoters
     expr: cluster:clustermgr_condition:best{condition="two_voters"} == 1
     for: 30m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrTermChurn
@@ -332,7 +401,7 @@
       label_replace(cluster:clustermgr_raft_term:max - min_over_time(cluster:clustermgr_raft_term:max[15m]) >= 4 # threshold: elections
         , "alertname", "TermChurn", "", "")
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -342,7 +411,7 @@
   - alert: ClustermgrTransferStuck
     expr: max by (cluster, exported_cluster, condition) (cluster:clustermgr_condition:best{condition="transfer_stuck"} == 1)
     for: 1m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       summary: 'a leadership transfer of {{ $labels.cluster }} does not complete'
@@ -351,19 +420,19 @@
   - alert: ClustermgrVolumesStuckUnlocking
     expr: cluster:clustermgr_condition:best{condition="volumes_stuck_unlocking"} == 1
     for: 1h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrReadOnlyMember
     expr: cluster:clustermgr_condition:best{condition="read_only_member"} == 1
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrMemberDiffers
     expr: cluster:clustermgr_condition:best{condition="member_differs"} == 1
     for: 1h
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   # A certificate with a reported lifetime under 70 days is due only in its last fifth, which is under 14 days.
@@ -379,7 +448,7 @@
         ) - time() < 14 # threshold: days
         * 86400, "alertname", "CertificateExpires", "", "")
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
@@ -389,70 +458,46 @@
   - alert: ClustermgrCanaryProvesNothing
     expr: cluster:clustermgr_condition:best{condition="canary_proves_nothing"} == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrCanaryPathRefused
     expr: cluster:clustermgr_condition:best{condition="canary_path_refused"} == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrCodeModeNotLoaded
     expr: last_over_time(cluster:clustermgr_condition:best{condition="code_mode_not_loaded"}[2m]) == 1
     for: 15m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrDeletionsFail
     expr: last_over_time(cluster:clustermgr_condition:best{condition="deletions_fail"}[3m]) == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrServiceOffline
     expr: label_replace(cluster:clustermgr_condition:best{condition="service_offline"} == 1, "service", "$1", "task", "(.+)")
     for: 10m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       summary: 'a {{ $labels.service }} of {{ $labels.cluster }} is offline in {{ $labels.idc }}'
-
-- name: clustermgr-monitoring
-  interval: 30s
-  rules:
-  # Raised by the command test-page. Its hold is short, so that it also ends if the exporter stops.
-  - alert: ClustermgrTestPage
-    expr: label_replace(last_over_time(cluster_page:clustermgr_page:min{page="test_page"}[2m]) == 1, "alertname", "TestPage", "", "")
-    labels: { severity: page }
-    annotations:
-      runbook_url: *runbook
-      dashboard_url: *dashboard
-      summary: *page_title
-      description: *page_advice
-
-  # The member has paged already, so this ticket inhibits NoQuorumMargin until the hourly reminder is due.
-  - alert: ClustermgrMemberStillDown
-    expr: |
-      label_replace(min_over_time(cluster:clustermgr_condition:best{condition="no_quorum_margin"}[9m]) == 1 and cluster:clustermgr_condition:best offset 9m
-        and on (cluster, exported_cluster) last_over_time(cluster:clustermgr_outage:level[1h])
-        and on (cluster, exported_cluster) (last_over_time(clustermgr_page_info{page="member_fault",scope!=""}[1h])
-        and on (cluster, exported_cluster, page, subject) last_over_time(cluster_page:clustermgr_page:min[1d]) == 1), "alertname", "MemberStillDown", "", "")
-    keep_firing_for: 90s
-    labels: { severity: ticket }
-    annotations: *condition
 
   - alert: ClustermgrBlobnodeDown
     expr: cluster:clustermgr_condition:best{condition="blobnode_down"} == 1
     for: 10m
     keep_firing_for: 2m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrDiskCorrupt
     expr: cluster:clustermgr_condition:best{condition="disk_corrupt"} == 1
     keep_firing_for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       <<: *condition
       command: *disk
@@ -461,50 +506,49 @@
     expr: cluster:clustermgr_condition:best{condition="disk_slow"} == 1
     for: 5m
     keep_firing_for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrShardRequestsFail
     expr: last_over_time(cluster:clustermgr_condition:best{condition="shard_requests_fail"}[2m]) == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrAccessNotMeasured
     expr: last_over_time(cluster:clustermgr_condition:best{condition="access_not_measured"}[1m]) == 1
     for: 20m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   # The exporter has already watched the outages for 22 minutes.
   - alert: ClustermgrProcessKeepsFailing
     expr: cluster:clustermgr_condition:best{condition="process_keeps_failing"} == 1
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrSlowProcess
     expr: last_over_time(cluster:clustermgr_condition:best{condition="slow_process"}[1m]) == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrConnectionsBlocked
     expr: last_over_time(cluster:clustermgr_condition:best{condition="connections_blocked"}[2m]) == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
-  # In Prometheus, MemberDown reports a sidecar during the first hour in which it is not scraped.
   - alert: ClustermgrSidecarDown
-    expr: cluster:clustermgr_condition:best{condition="sidecar_down"} == 1 unless ignoring (condition) cluster:clustermgr_condition:best{condition="member_unwatched"}
+    expr: cluster:clustermgr_condition:best{condition="sidecar_down"} == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   - alert: ClustermgrSchedulerAuthRefused
     expr: cluster:clustermgr_condition:best{condition="scheduler_auth_refused"} == 1
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations: *condition
 
   # Fires if a member counts as up with an old response, or if an endpoint cannot be read despite a quorum.
@@ -526,7 +570,7 @@
         and last_over_time(cluster:clustermgr_condition:best{condition="stale_data"}[5m] offset 10m),
         "endpoint", "$1", "task", "(.+)")), "alertname", "StaleData", "", "")
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *exporter_page
@@ -537,128 +581,9 @@
   - alert: ClustermgrSchemaDrift
     expr: label_replace(max by (cluster, exported_cluster, member, endpoint, kind) (last_over_time(clustermgr_schema_findings[1m])) > 0, "alertname", "SchemaDrift", "", "")
     for: 5m
-    labels: { severity: ticket }
+    labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *exporter_page
       summary: '{{ $labels.member }} of {{ $labels.cluster }} answers in an unknown format'
       description: '{{ $value }} {{ $labels.kind }} in the answers of {{ $labels.member }} to {{ $labels.endpoint }}; the log of the exporter names the first.'
-
-  - alert: ClustermgrConfigNotLoaded
-    expr: min(last_over_time(clustermgr_exporter_config_last_reload_successful[1m])) == 0
-    for: 5m
-    labels: { severity: ticket, cluster: all clusters }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrconfignotloaded'
-      dashboard_url: *exporter_page
-      summary: 'an exporter refused its new configuration'
-      description: 'An exporter refused its new configuration, so the previous one is still in effect. The log and --config.check show every error with its line.'
-
-  - alert: ClustermgrExporterImpaired
-    expr: max by (problem) (last_over_time(clustermgr_exporter_problem_info[1m]))
-    for: 5m
-    labels: { severity: ticket, cluster: all clusters }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrexporterimpaired'
-      dashboard_url: *exporter_page
-      summary: 'an exporter has a problem of its own: {{ $labels.problem }}'
-      description: '{{ range printf "topk(3, last_over_time(clustermgr_exporter_problem_info{problem=%q}[1m]))" $labels.problem | query | sortByLabel "reason" }}{{ with .Labels.instance }}{{ . }}: {{ end }}{{ .Labels.reason }}. {{ end }}The clusters are not affected.'
-
-  # A certificate with a reported lifetime under 70 days is due only in its last fifth, which is under 14 days.
-  - alert: ClustermgrExporterCertificateExpires
-    expr: |
-      min by (instance, file) (last_over_time(clustermgr_exporter_client_certificate_expiry_timestamp_seconds[1m])
-        or last_over_time(clustermgr_exporter_certificate_expiry_timestamp_seconds[1m])) - time() < 14 # threshold: days
-        * 86400
-      unless on (instance, file) min by (instance, file) (
-        last_over_time(clustermgr_exporter_client_certificate_expiry_timestamp_seconds[1m])
-          - (last_over_time(clustermgr_exporter_client_certificate_lifetime_seconds[1m]) < 70 * 86400) / 5
-        or last_over_time(clustermgr_exporter_certificate_expiry_timestamp_seconds[1m])
-          - (last_over_time(clustermgr_exporter_certificate_lifetime_seconds[1m]) < 70 * 86400) / 5) > time()
-    for: 10m
-    labels: { severity: ticket, cluster: all clusters }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrexportercertificateexpires'
-      dashboard_url: *exporter_page
-      summary: 'the certificate of the exporter {{ $labels.instance }} {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}'
-      description: 'The certificate of an exporter {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value | humanizeDuration }}{{ end }}. {{ with $labels.file }}Servers reject an expired one, so polls or alerts fail. Renew {{ . }}{{ else }}Prometheus cannot scrape with an expired one. Renew the cert_file of its web configuration{{ end }}; no restart is needed.'
-
-  # The 11 is the version of this file.
-  - alert: ClustermgrRulesOutdated
-    expr: max(last_over_time(clustermgr_exporter_rules_version[1m])) > 11
-    for: 15m
-    labels: { severity: ticket, cluster: all clusters }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrrulesoutdated'
-      dashboard_url: *exporter_page
-      summary: 'the alert rules are older than the exporter'
-      description: 'The exporter ships version {{ $value }}, so alerts can be missing or false. Print them again with clustermgr-exporter rules --config.file=CONFIG, as the runbook shows.'
-
-  - alert: ClustermgrShardMismatch
-    expr: |
-      max by (job) (last_over_time(clustermgr_exporter_clusters_configured[1m])) != sum by (job) (max by (job, shard) (
-        max by (job, instance, shard) (last_over_time(clustermgr_exporter_shard_info[1m]))
-        * on (job, instance) group_left () max by (job, instance) (last_over_time(clustermgr_exporter_clusters[1m]))))
-    for: 10m
-    labels: { severity: ticket, cluster: all clusters }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrshardmismatch'
-      dashboard_url: *exporter_page
-      summary: 'the shards of {{ $labels.job }} do not poll each cluster once'
-      description: '{{ $value }} clusters are configured, and the shards poll another number. Either a shard is missing, and nobody watches its clusters, or the shards disagree on --total-shards.'
-
-  - alert: ClustermgrLabelClash
-    expr: |
-      count by (cluster) (
-        last_over_time(clustermgr_up{exported_cluster!=""}[1m])
-        or last_over_time(clustermgr_poll_outcome{exported_endpoint!=""}[1m])
-        or last_over_time(clustermgr_raft_peer_match_index{exported_host!=""}[1m])
-        or last_over_time(clustermgr_raft_peer_match_index{exported_peer!=""}[1m])
-      )
-      or count by (cluster) (count by (cluster, page, subject, host, disk_id, peer, idc, task) (last_over_time(clustermgr_up[1m]))) > 1
-    for: 5m
-    labels: { severity: ticket }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrlabelclash'
-      dashboard_url: *exporter_page
-      summary: 'labels of the scrape configuration clash with those of {{ $labels.cluster }}'
-      description: '{{ with printf "max by (page, subject, host, disk_id, peer, idc, task) (clustermgr_up{cluster=%q} unless clustermgr_up{page=\"\",subject=\"\",host=\"\",disk_id=\"\",peer=\"\",idc=\"\",task=\"\"}) unless on () (clustermgr_raft_peer_match_index{exported_host!=\"\"} or clustermgr_raft_peer_match_index{exported_peer!=\"\"})" $labels.cluster | query }}Your scrapers add the label{{ with first . }}{{ range $name, $value := .Labels }} {{ $name }}{{ end }}{{ end }}, so exporters cannot overrule each other, and pages can be false. Give that label another name.{{ else }}Target labels replace those of the exporter, so alert texts, routes and dashboards are wrong. Set honor_labels: true (honorLabels in a ServiceMonitor).{{ end }}'
-
-  # The exporters of one cluster agree on its raft peers, and none reports a growing log that is shorter than another
-  # one was minutes ago. A cluster without a leader reports neither, so the last clause keeps the alert firing.
-  - alert: ClustermgrNameClash
-    expr: |
-      count by (cluster, exported_cluster) (count by (cluster, exported_cluster, peer, host) (last_over_time(clustermgr_raft_peer_match_index{exported_host="",exported_peer=""}[3m])))
-        > max by (cluster, exported_cluster) (count without (peer, host) (last_over_time(clustermgr_raft_peer_match_index[3m])))
-      or min by (cluster, exported_cluster) (max without (peer, host) (last_over_time(clustermgr_raft_peer_match_index{exported_host="",exported_peer=""}[3m]))
-          > max without (peer, host) (min_over_time(clustermgr_raft_peer_match_index[3m])))
-        < max by (cluster, exported_cluster) (clustermgr_raft_peer_match_index offset 4m)
-      or max by (cluster, exported_cluster) (ALERTS{alertname="ClustermgrNameClash",alertstate="firing"})
-        and on (cluster, exported_cluster) clustermgr_page_info{page=~"quorum_down|monitoring_blind"}
-    for: 5m
-    labels: { severity: ticket }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrnameclash'
-      dashboard_url: *exporter_page
-      summary: 'two different clusters have the name {{ $labels.cluster }}'
-      description: 'Two clusters have the name {{ $labels.cluster }}, so the healthy one hides the outages of the other. Give each cluster its own name in the configuration of its exporters.'
-
-  # Fires above a 30 s scrape interval. Two of 20 scrapes may fail: 600 s / 18 = 33.3 s.
-  - alert: ClustermgrScrapeTooSlow
-    expr: 600 / min(count_over_time(clustermgr_exporter_build_info[10m]) and last_over_time(clustermgr_exporter_build_info[5m]) and last_over_time(clustermgr_exporter_build_info[5m] offset 10m)) > 34
-    for: 15m
-    labels: { severity: ticket, cluster: all clusters }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url" | first | label "url") }}/runbooks.md#clustermgrscrapetooslow'
-      dashboard_url: *exporter_page
-      summary: 'an exporter is scraped only every {{ printf "%.0f" $value }} s'
-      description: 'The rules need a scrape of {{ range query "bottomk(1, count_over_time(clustermgr_exporter_build_info[10m]))" }}{{ .Labels.instance }}{{ end }} every 30 s, better every 15 s. Otherwise one failed scrape can resolve or fire an alert.'
-
-  - alert: ClustermgrWatchdog
-    expr: vector(1)
-    labels: { severity: none, cluster: all clusters }
-    annotations:
-      runbook_url: '{{ or $externalLabels.docs_url (query "clustermgr:url or vector(0)" | first | label "url") }}/runbooks.md#clustermgrwatchdog'
-      dashboard_url: *exporter_page
-      summary: 'the alerting pipeline is working'
-      description: 'Always firing. If it stops arriving, Prometheus, Alertmanager or the network is down.'

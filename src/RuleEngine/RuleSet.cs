@@ -55,18 +55,13 @@ internal record RuleSet
         _lookbackSeconds.Where(lookback => lookback.Value > AnnotationLookbackSeconds).Select(lookback => lookback.Key);
 
     /// <summary>Returns a rule and all recording rules that it depends on, directly or indirectly.</summary>
-    /// <param name="isNeeded">Leaves out recording rules that the caller does not need.</param>
-    public IReadOnlyCollection<Rule> GetChain(Rule rule, Func<Rule, bool>? isNeeded = null)
+    public IReadOnlyCollection<Rule> GetChain(Rule rule)
     {
         var chain = new List<Rule> { rule };
         for (var i = 0; i < chain.Count; i++)
         {
             var read = chain[i].Metrics;
-            chain.AddRange(
-                All.Where(other => !other.IsAlert && read.Contains(other.Name) && isNeeded?.Invoke(other) is not false)
-                    .Except(chain)
-                    .ToList()
-            );
+            chain.AddRange(All.Where(other => !other.IsAlert && read.Contains(other.Name)).Except(chain).ToList());
         }
         return chain;
     }

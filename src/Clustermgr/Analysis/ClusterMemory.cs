@@ -47,11 +47,8 @@ public sealed record ClusterMemory
 
     public PageList Paging { get; init; } = PageList.None;
 
-    /// <summary>A one-off check cannot wait, and takes each fault as lasting.</summary>
+    /// <summary>A one-off check cannot wait, so it takes each fault as lasting, and opens pages without their delays.</summary>
     public bool IsOneOffCheck { get; init; }
-
-    /// <summary>Whether such a check opens pages without their delays, because its rules show only pages.</summary>
-    public bool PagesAtOnce { get; init; }
 
     internal bool HasOutagePaged => Paging.IsOutageOpen;
 

@@ -1,6 +1,6 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>An area that needs its own kind of work, worst first. Each is an alert of the compact rules.</summary>
+/// <summary>An area that needs its own kind of work, worst first. Each is an alert of the rules.</summary>
 public enum PageKind
 {
     DataAtRisk,

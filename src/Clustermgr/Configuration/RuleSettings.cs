@@ -1,13 +1,13 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>The block rules of the configuration: which built-in rules apply, with which changes.</summary>
-public sealed record RuleSettings(RuleProfile Profile, ImmutableArray<RuleChange> Changes)
+/// <summary>The block rules of the configuration: the changes to the built-in rules.</summary>
+public sealed record RuleSettings(ImmutableArray<RuleChange> Changes)
 {
-    public static readonly RuleSettings Default = new(RuleProfile.Unnamed, []);
+    public static readonly RuleSettings Default = new([]);
 
-    public bool Equals(RuleSettings? other) => Profile == other?.Profile && Changes.SequenceEqual(other.Changes);
+    public bool Equals(RuleSettings? other) => other is not null && Changes.SequenceEqual(other.Changes);
 
-    public override int GetHashCode() => HashCode.Combine(Profile, Changes.Length);
+    public override int GetHashCode() => Changes.Length;
 }
 
 /// <param name="Origin">The key or the flag that asks for the change, for messages.</param>

@@ -21,9 +21,6 @@ internal sealed record ConfigSource(string? File, UrlSource? Urls)
     /// <summary>The value of --rules.file, which overrides the rules file in the configuration.</summary>
     public FlagValue? Rules { get; init; }
 
-    /// <summary>What --rules.profile says; null if it is not given.</summary>
-    public RuleProfile? Profile { get; init; }
-
     /// <summary>Where commands on this machine reach the serving exporter; null in other commands.</summary>
     public string? Exporter { get; init; }
 
@@ -32,7 +29,6 @@ internal sealed record ConfigSource(string? File, UrlSource? Urls)
     public ConfigResult Load(IReadOnlyDictionary<string, string> environment)
     {
         var loaded = File is not null ? ConfigLoader.Load(File, environment) : Urls!.Load(environment);
-        loaded = Profile is { } profile ? RulesReader.OverrideProfile(loaded, profile) : loaded;
         loaded = CustomRules.Check(Rules is { } rules ? RulesReader.Override(loaded, rules) : loaded);
         return NameExporter(Shard?.SelectClusters(loaded) ?? loaded);
     }

@@ -23,7 +23,7 @@ internal static partial class RunbookCommand
         var entries = new Lazy<Dictionary<string, string>>(() => RunbookText.GetEntries(RunbookText.Read(false)));
         var name = Flag.OptionalArgument(
             "ALERT",
-            "Name of the alert; without one, all names are printed. Example: NoLeader"
+            "Name of the alert; without one, all names are printed. Example: QuorumDown"
         );
         name.CompletionSources.Add(_ => entries.Value.Keys.Select(GetName));
         var language = Flag.Word(

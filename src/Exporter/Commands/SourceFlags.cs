@@ -20,12 +20,7 @@ internal sealed class SourceFlags
             + "the alerts that it sends (default: the built-in rules)."
     );
 
-    private readonly Option<string> _profile = Flag.Word(
-        "--rules.profile=NAME",
-        "Which built-in alert rules to use: compact (recommended) or classic. It overrides rules.profile "
-            + "in the configuration (default: classic).",
-        ["classic", "compact"]
-    );
+    private readonly Option<string> _profile = new("--rules.profile") { Hidden = true };
 
     private readonly Option<string[]> _url = Flag.Texts(
         "--clustermgr.url=URL",
@@ -107,7 +102,6 @@ internal sealed class SourceFlags
             option.Hidden |=
                 hidden || (isOneOff && option.Name is "--clustermgr.poll-interval" or "--clustermgr.discover-peers");
         }
-        _profile.Hidden = ofSite;
         if (ofSite)
         {
             _configFile.Hidden = _rules.Hidden = false;
@@ -159,7 +153,7 @@ internal sealed class SourceFlags
 
         var source = new UrlSource(urls, values.MachineName) { Settings = Settings(values) };
         var rules = values.Text(_rules);
-        var profile = ReadProfile(values);
+        CheckProfile(values);
         if (urls.Length > 0)
         {
             if (!_isOneOff && File.Exists(defaultFile))
@@ -168,12 +162,7 @@ internal sealed class SourceFlags
                     $"{defaultFile} is ignored, since {urls[0].Origin} is given; remove that to use the file"
                 );
             }
-            return new ConfigSource(null, source)
-            {
-                Rules = rules,
-                Profile = profile,
-                Origin = urls[0].Origin,
-            };
+            return new ConfigSource(null, source) { Rules = rules, Origin = urls[0].Origin };
         }
         foreach (var (key, stray) in source.Settings)
         {
@@ -185,17 +174,11 @@ internal sealed class SourceFlags
             (stray.ByFlag ? values.Errors : values.Warnings).Add(stray.ByFlag ? text : $"{text}; it is ignored");
         }
         return file is not null
-                ? new ConfigSource(file.Text, null)
-                {
-                    Rules = rules,
-                    Profile = profile,
-                    Origin = $"{file.Text} ({file.Origin})",
-                }
+                ? new ConfigSource(file.Text, null) { Rules = rules, Origin = $"{file.Text} ({file.Origin})" }
             : File.Exists(defaultFile) || IsAccessDenied(defaultFile)
                 ? new ConfigSource(defaultFile, null)
                 {
                     Rules = rules,
-                    Profile = profile,
                     Origin = defaultFile,
                     IsDefault = true,
                 }
@@ -237,5 +220,5 @@ internal sealed class SourceFlags
         return (key, Flag.Text($"{name}={value}", $"{description}. Example: {name}={example}"));
     }
 
-    public RuleProfile? ReadProfile(FlagValues values) => values.Read<RuleProfile?>(_profile, RuleProfile.Parse);
+    public void CheckProfile(FlagValues values) => values.Read(_profile, ClassicRules.CheckProfile);
 }

@@ -108,7 +108,7 @@ internal sealed class FleetEvaluator
                 cluster.Prune();
             }
         }
-        // Drop the alerts of clusters that are no longer configured; the ClusterUnwatched alert reports this.
+        // Drop the alerts of clusters that are no longer configured.
         foreach (var removed in _clusters.Keys.Except(watched).ToList())
         {
             _clusters.Remove(removed);

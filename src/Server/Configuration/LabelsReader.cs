@@ -42,14 +42,7 @@ internal static class LabelsReader
     ];
 
     /// <summary>Label names of the series about conditions and pages. They work if every scrape has honor_labels.</summary>
-    public static readonly ImmutableArray<string> Discouraged =
-    [
-        "condition",
-        "page",
-        "scope",
-        "subject",
-        "text",
-    ];
+    public static readonly ImmutableArray<string> Discouraged = ["condition", "page", "scope", "subject", "text"];
 
     public static ImmutableSortedDictionary<string, string> Read(ConfigSection cluster)
     {

@@ -11,9 +11,7 @@ internal static class RulesReader
     {
         var full = Path.GetFullPath(Path.Combine(folder, path));
         var file = FileText.Read(full, MaxBytes);
-        error = file.Text is null
-            ? $"{Quoted.From(path)}: {file.Problem}; restore it, or set rules.profile instead of a rules file"
-            : "";
+        error = file.Text is null ? $"{Quoted.From(path)}: {file.Problem}; restore it, or use the built-in rules" : "";
         return file.Text is { } text ? new(full, text) : null;
     }
 
@@ -23,7 +21,7 @@ internal static class RulesReader
         {
             return RuleSettings.Default;
         }
-        var profile = rules.Parse<RuleProfile?>("profile", RuleProfile.Parse) ?? RuleProfile.Unnamed;
+        rules.Parse("profile", ClassicRules.CheckProfile);
         List<RuleChange> changes = [];
         var set = rules.Section("set");
         foreach (var alert in set?.TakeKeys() ?? [])
@@ -38,21 +36,8 @@ internal static class RulesReader
         {
             changes.Add(new(rules.GetPath("drop"), alert) { Line = rules.GetLine("drop") });
         }
-        return new(profile, [.. changes]);
+        return new([.. changes]);
     }
-
-    /// <summary>Replaces the configured profile with that of the command line.</summary>
-    public static ConfigResult OverrideProfile(ConfigResult loaded, RuleProfile profile) =>
-        loaded with
-        {
-            Config = loaded.Config is { } config
-                ? config with
-                {
-                    RuleSettings = config.RuleSettings with { Profile = profile },
-                }
-                : null,
-            Reload = loaded.Reload is { } again ? () => OverrideProfile(again(), profile) : null,
-        };
 
     /// <summary>Replaces the configured rules file with the file given on the command line.</summary>
     public static ConfigResult Override(ConfigResult loaded, FlagValue path)

@@ -87,7 +87,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
             }
             var source = _anchored is null
                 ? "start from exporter.example.yaml"
-                : $"make it with: {RuleProfile.PrintCommand}";
+                : $"make it with: {RulesFile.PrintCommand}";
             problems.Error(1, $"the file is empty; {source}");
             return null;
         }

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
@@ -47,22 +46,14 @@ internal static class AlertChanges
     /// because every election makes them pending. All other alerts are logged as soon as they are pending.</summary>
     private static readonly FrozenSet<string> LoggedWhenFiring = FrozenSet.Create(
         StringComparer.Ordinal,
-        "AnotherDiskBroken",
-        "ApplyStalled",
-        "ClientsCannotWrite",
         "CommitWentBack",
         "DiskBroken",
-        "LeaderDisagreement",
-        "LeaderFlapping",
         "MemberAuthRefused",
         "MemberDown",
         "MemberForwarding",
         "MemberIsolated",
-        "NoLeader",
-        "NoQuorumMargin",
         "PeerLagging",
         "PeerNotReplicating",
-        "QuorumLost",
         "TaskSwitchIneffective",
         "TaskSwitchOff",
         "TermChurn",
@@ -72,7 +63,7 @@ internal static class AlertChanges
     private static Dictionary<(string Name, string Key), Alert> GetLogged(AlertList? alerts) =>
         (alerts?.Alerts ?? [])
             // The changes of these pages are logged already.
-            .Where(alert => !(alerts!.Profile == RuleProfile.Compact && alert is { IsPage: true, PageKey: not null }))
+            .Where(alert => alert is not { IsPage: true, PageKey: not null })
             .Where(alert => alert.IsFiring || !LoggedWhenFiring.Contains(alert.Name))
             .ToDictionary(alert => (alert.Name, alert.Key));
 }

@@ -43,7 +43,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             {
                 WebPaths.RunbooksFile => UiMessages.Runbooks,
                 WebPaths.OperationsFile => Message.Verbatim("Operations"),
-                "alerting.md" or "alerting-reference.md" or "alerting-classic.md" => UiMessages.Alerting,
+                "alerting.md" or "alerting-reference.md" => UiMessages.Alerting,
                 "sidecars.md" => Message.Verbatim("Sidecars"),
                 "upgrading.md" => Message.Verbatim("Upgrading"),
                 "limits.md" => Message.Verbatim("Limits"),

@@ -48,7 +48,7 @@ public sealed class PrintedCommandTests
             .Select(text => AlertTexts.Render(text.Value, context))
             .Concat(
                 Enum.GetValues<RemediationAction>()
-                    .Select(action => CommandText.GetCommand(new(action, GetTarget(action)), polled.Analysis.Services))
+                    .Select(action => CommandText.GetCommand(new(action, GetTarget(action)), polled.Analysis.Snapshot))
             )
             .Except([""])
             .ToList();

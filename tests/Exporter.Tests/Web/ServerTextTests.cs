@@ -68,7 +68,7 @@ public sealed class ServerTextTests
 
         var commands = polled
             .Analysis.Incidents.SelectMany(found => found.Remediation)
-            .Select(step => CommandText.GetCommand(step, polled.Analysis.Services))
+            .Select(step => CommandText.GetCommand(step, polled.Analysis.Snapshot))
             .Concat(polled.Analysis.FindAlerts().Select(alert => alert.Command));
         Assert.All(commands.Where(command => command.Contains("pwd", StringComparison.Ordinal)), AssertIsQuoted);
     }

@@ -169,8 +169,7 @@ internal static class ClientConditions
             );
     }
 
-    /// <summary>The classic alerts have no delay for real requests, so their conditions wait for that of the
-    /// page.</summary>
+    /// <summary>These conditions wait for the delay of the page about requests, so that a burst of errors is none.</summary>
     private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer) =>
         answer is { Failing.IsEmpty: false } && analysis.Raft.Memory.HaveRequestsKeptFailing;
 

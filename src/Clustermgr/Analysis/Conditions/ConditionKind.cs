@@ -21,7 +21,7 @@ public enum ConditionScope
     Service,
 }
 
-/// <summary>The catalog of conditions. Each field has the name of its alert.</summary>
+/// <summary>The catalog of conditions. Each field has the name of its ticket, or of what triggers its page.</summary>
 public sealed class ConditionKind
 {
     private static readonly Dictionary<string, ConditionKind> ByName = new(StringComparer.Ordinal);
@@ -52,7 +52,6 @@ public sealed class ConditionKind
     public static readonly ConditionKind ReadOnlyMember = new(Scope.Member);
     public static readonly ConditionKind MemberDiffers = new(Scope.Member);
     public static readonly ConditionKind TransferStuck = new(Scope.Member);
-    public static readonly ConditionKind MemberUnwatched = new(Scope.Member) { IsDecidedByRule = true };
     public static readonly ConditionKind CommitWentBack = new(Scope.Member) { IsDecidedByRule = true };
     public static readonly ConditionKind HeartbeatsWait = new(Scope.Cluster, Role.Auxiliary);
     public static readonly ConditionKind PeerNotReplicating = new(Scope.Peer);
@@ -124,7 +123,6 @@ public sealed class ConditionKind
     public static readonly ConditionKind RepairHasNoTarget = new(Scope.Idc);
     public static readonly ConditionKind RepairLacksHost = new(Scope.Idc);
     public static readonly ConditionKind RepairReserveLow = new(Scope.Idc);
-    public static readonly ConditionKind AnotherDiskBroken = new(Scope.Cluster) { IsDecidedByRule = true };
     public static readonly ConditionKind BrokenInTwoIdcs = new(Scope.Cluster) { IsDecidedByRule = true };
     public static readonly ConditionKind ExpiredSurge = new(Scope.Cluster) { IsDecidedByRule = true };
 

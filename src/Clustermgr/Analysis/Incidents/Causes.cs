@@ -26,7 +26,6 @@ internal static class Causes
             LeaderDisagreement,
             LeaderFlapping,
             TermChurn,
-            MemberUnwatched,
         ],
         OfHosts =
 
@@ -49,7 +48,7 @@ internal static class Causes
         ],
         // Conditions that clustermgr's statistics wrongly show while heartbeats of running hosts are lost.
         OfStatistics = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
-        OfRepair = [DiskBroken, DiskRepairing, AnotherDiskBroken, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
+        OfRepair = [DiskBroken, DiskRepairing, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
 
     private static readonly ImmutableArray<WriteObstacle> Unexplained = [WriteObstacle.Canary, WriteObstacle.Requests];
 

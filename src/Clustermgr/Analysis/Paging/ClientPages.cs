@@ -97,7 +97,7 @@ internal sealed class ClientPages(
 
     private PageCandidate? FindInRequests(RequestVerdict verdict, ConditionKind needs)
     {
-        if (!verdict.FailsNow || !(verdict.IsSustained || (verdict.Fails && analysis.Memory.PagesAtOnce)))
+        if (!verdict.FailsNow || !(verdict.IsSustained || (verdict.Fails && analysis.Memory.IsOneOffCheck)))
         {
             return null;
         }
@@ -105,7 +105,7 @@ internal sealed class ClientPages(
         var since = verdict.SustainedSince < before.ExplainedUntil ? before.ExplainedUntil : verdict.SustainedSince;
         return sign with
         {
-            MayOpen = analysis.Memory.PagesAtOnce || verdict.ExceedsBurst(before.ExplainedUntil),
+            MayOpen = analysis.Memory.IsOneOffCheck || verdict.ExceedsBurst(before.ExplainedUntil),
             IsAboutReads = needs == ConditionKind.ReadRequestsFail,
             IsSettled = verdict.KeepsFailing(entirely: sign.Key.Kind == PageKind.AllClientsFail),
             IsOverdue = analysis.Snapshot.At - since >= PageTimers.Postponement,

@@ -190,7 +190,7 @@ internal sealed class Pager(
         && !(page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && analysis.Clients.FailsElsewhere);
 
     private TimeSpan GetTimeLeft(PageCandidate fault, bool isPostponed) =>
-        analysis.Memory.PagesAtOnce && !isPostponed ? default : _timers.GetTimeLeft(fault, isPostponed);
+        analysis.Memory.IsOneOffCheck && !isPostponed ? default : _timers.GetTimeLeft(fault, isPostponed);
 
     private IEnumerable<PageCandidate> Limit(IEnumerable<PageCandidate> candidates)
     {

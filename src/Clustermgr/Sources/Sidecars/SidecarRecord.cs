@@ -41,8 +41,7 @@ public sealed record SidecarRecord(string Member, ulong Node, SidecarState State
         this switch
         {
             { State: SidecarState.NeverSeen } => "has never answered",
-            { State: SidecarState.WithoutVote } =>
-                "needs a login or a certificate, or has another cluster",
+            { State: SidecarState.WithoutVote } => "needs a login or a certificate, or has another cluster",
             { State: SidecarState.Stalled } => "keeps answering with an old report",
             { State: SidecarState.Gone } => "does not answer",
             { Report.DeliveryFailure: { } failure } => $"cannot deliver alerts: {failure}",

@@ -18,7 +18,7 @@ internal static class DemoCommand
             {
                 var options = serve.Read(values);
                 var scenarios = simulation.Read(values);
-                var profile = serve.Source.ReadProfile(values) ?? RuleProfile.Unnamed;
+                serve.Source.CheckProfile(values);
                 var warnings = values.Errors.Count > 0 ? [] : FlagValues.Take(values.Warnings);
                 return async ct =>
                 {
@@ -43,7 +43,6 @@ internal static class DemoCommand
                     var config = new ExporterConfig
                     {
                         Clusters = simulated.Clusters,
-                        RuleSettings = new(profile, []),
                         VolumeScanInterval = TimeSpan.FromMinutes(1), // scanning 100 simulated volumes is cheap
                     };
                     ServeCommand.LogStarting(log, "demo", config, warnings);

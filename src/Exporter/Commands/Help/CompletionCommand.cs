@@ -30,7 +30,14 @@ internal static class CompletionCommand
                 async ct =>
                 {
                     var root = values.Parse.RootCommandResult.Command;
-                    foreach (var line in await CompletionLine.CompleteAsync(root, values.Parse.GetValue(typed) ?? [], session, ct))
+                    foreach (
+                        var line in await CompletionLine.CompleteAsync(
+                            root,
+                            values.Parse.GetValue(typed) ?? [],
+                            session,
+                            ct
+                        )
+                    )
                     {
                         session.Out.WriteLine(line);
                     }

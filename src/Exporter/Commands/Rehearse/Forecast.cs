@@ -1,7 +1,5 @@
 using Clustermgr.Configuration;
-using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.RuleEngine;
 using ClustermgrSimulator;
 using ClustermgrSimulator.Network;
 using ClustermgrSimulator.Scenarios;
@@ -14,7 +12,7 @@ namespace ClustermgrExporter.Commands.Rehearse;
 internal static class Forecast
 {
     /// <summary>Returns each alert with the time at which it first fires, in chronological order.</summary>
-    public static async Task<ImmutableArray<(Rule Rule, AlertMessage Message, TimeSpan At)>> PredictAsync(
+    public static async Task<ImmutableArray<ExpectedAlert>> PredictAsync(
         Scenario scenario,
         SimulatorOptions options,
         string cluster,
@@ -32,17 +30,16 @@ internal static class Forecast
         ));
         await registry.ApplyAsync(new ExporterConfig { Clusters = [new() { Name = cluster, Members = [.. members] }] });
         var rules = new RehearsedRules(site);
-        var fired = new Dictionary<string, (Rule, AlertMessage, TimeSpan)>(StringComparer.Ordinal);
+        var fired = new List<ExpectedAlert>();
         for (var at = RehearsedRules.Interval; at <= horizon; at += RehearsedRules.Interval)
         {
             clock.Advance(RehearsedRules.Interval);
             var analysis = registry.Clusters.Single().Publication.Analysis;
-            foreach (var (rule, message) in rules.Evaluate(analysis, at, clock.GetUtcNow()))
-            {
-                fired.TryAdd(message.Key, (rule, message, at));
-            }
+            fired.AddRange(
+                rules.Evaluate(analysis, at, clock.GetUtcNow()).Select(alert => new ExpectedAlert(alert.Rule, at))
+            );
         }
         await registry.StopAsync();
-        return [.. fired.Values.OrderBy(alert => alert.Item3)];
+        return [.. fired.DistinctBy(alert => alert.Rule.Name)];
     }
 }

@@ -103,12 +103,7 @@ internal static class RehearsalText
     }
 
     private static ImmutableArray<string> Row(ExpectedAlert alert, TimeSpan end) =>
-        [
-            alert.Rule.ShortName,
-            alert.Rule.Severity,
-            Rehearsal.Clock(alert.FiresAt),
-            FormatNotified(alert, alert.FiresAt, end),
-        ];
+        [alert.Rule.ShortName, alert.Rule.Severity, Rehearsal.Clock(alert.FiresAt), FormatNotified(alert.FiresAt, end)];
 
     private static ImmutableArray<string> Row(ExpectedAlert alert, Rehearsal rehearsal, bool sent)
     {
@@ -122,12 +117,12 @@ internal static class RehearsalText
             alert.Rule.ShortName,
             alert.Rule.Severity,
             when,
-            sent && actual.Sent is null ? "never" : FormatNotified(alert, actual.Sent ?? actual.Fired, rehearsal.Age),
+            sent && actual.Sent is null ? "never" : FormatNotified(actual.Sent ?? actual.Fired, rehearsal.Age),
         ];
     }
 
-    private static string FormatNotified(ExpectedAlert alert, TimeSpan fired, TimeSpan end) =>
-        alert.InhibitedBy is { } by ? $"never: {by} inhibits it"
-        : fired + alert.Wait > end ? "never: it resolves within group_wait"
-        : $"about {Rehearsal.Clock(fired + alert.Wait)}";
+    private static string FormatNotified(TimeSpan fired, TimeSpan end) =>
+        fired + ExpectedAlert.GroupWait > end
+            ? "never: it resolves within group_wait"
+            : $"about {Rehearsal.Clock(fired + ExpectedAlert.GroupWait)}";
 }

@@ -82,14 +82,9 @@ internal static class RehearseCommand
             }
             var simulator = SimulationFlags.CreateOptions(_scenario);
             var horizon = plan.Duration > MinHorizon ? plan.Duration.Value : MinHorizon;
-            var fired = await Forecast.PredictAsync(_scenario, simulator, plan.Cluster, site, horizon);
-            var routes =
-                site.Rules.Profile.Shipped == RuleProfile.Compact
-                    ? AlertmanagerRouting.Stock
-                    : AlertmanagerRouting.LoadShipped();
-            var predicted = Expected(_ => true);
+            var predicted = await Forecast.PredictAsync(_scenario, simulator, plan.Cluster, site, horizon);
             var duration = plan.Duration ?? GetDefaultDuration(predicted);
-            var expected = Expected(at => at < duration);
+            var expected = predicted.RemoveAll(alert => alert.FiresAt >= duration);
 
             var played = _scenario with { Steps = [.. _scenario.Steps.Where(step => step.At < duration)] };
             await using var simulated = Simulation.Start(
@@ -104,24 +99,15 @@ internal static class RehearseCommand
             return config is null
                 ? await ServeAsync(simulated, options, duration, expected, ct)
                 : await SendAsync(simulated, config, GetExporterPage(options.Server), duration, expected, ct);
-
-            ImmutableArray<ExpectedAlert> Expected(Func<TimeSpan, bool> within) =>
-                ExpectedAlert.FromFirings(fired.Where(alert => within(alert.At)), routes, site.IsPage);
         }
 
         /// <summary>Returns a duration that covers all pages or, if there are none, all tickets and scenario
         /// steps.</summary>
         private TimeSpan GetDefaultDuration(ImmutableArray<ExpectedAlert> predicted)
         {
-            var pages = predicted
-                .Where(alert => site.IsPage(alert.Rule))
-                .Max(alert =>
-                    (TimeSpan?)(
-                        alert.InhibitedBy is null && alert.Wait <= ExtraDuration ? alert.NotifiedAt : alert.FiresAt
-                    )
-                );
+            var pages = predicted.Where(alert => site.IsPage(alert.Rule)).Max(alert => (TimeSpan?)alert.FiresAt);
             var others = predicted.Select(alert => alert.FiresAt).Concat(_scenario.Steps.Select(step => step.At));
-            return (pages ?? others.DefaultIfEmpty().Max()) + ExtraDuration;
+            return (pages + ExpectedAlert.GroupWait ?? others.DefaultIfEmpty().Max()) + ExtraDuration;
         }
 
         private async Task<string?> FindProblemAsync(AlertmanagerConfig config, CancellationToken ct)

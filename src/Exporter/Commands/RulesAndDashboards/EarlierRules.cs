@@ -1,6 +1,7 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Commands.Setup;
+using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
@@ -25,19 +26,24 @@ internal sealed class EarlierRules(RulesFile file, string next)
             + (lost.Count > 0 ? $". They lack {Check.List(lost)}" : "");
     }
 
-    /// <summary>Returns an error if the site has renamed the severity of its pages, and the next rules undo that: no
-    /// page would match its route any more.</summary>
-    public string? FindLostSeverity(RuleProfile profile)
+    /// <summary>Returns an error if most pages of the file have another severity than the next rules give them: no page
+    /// would match its route any more.</summary>
+    public string? FindLostSeverity()
     {
-        var severities =
-            from page in _nextAlerts
-            where page.Severity == profile.PageSeverity
-            join earlier in _alerts on page.Name equals earlier.Name
-            group page by earlier.Severity;
-        var usual = severities.MaxBy(pages => pages.Count())?.Key ?? profile.PageSeverity;
-        return usual == profile.PageSeverity || RuleTexts.FindProfile(file.Text) != profile
-            ? null
-            : $"the pages in {file.Path} have severity=\"{usual}\", and the new ones would miss that route. "
-                + $"Add --severity=page={usual} to keep it, or --severity=page={profile.PageSeverity} to change it";
+        const string Next = BuiltInRules.PageSeverity;
+        var pages = _nextAlerts
+            .Where(alert => alert.Severity == Next)
+            .Select(page => page.Name)
+            .Union(ClassicRules.Pages);
+        var severities = _alerts.Where(alert => pages.Contains(alert.Name)).CountBy(page => page.Severity);
+        return severities.DefaultIfEmpty(new(Next, 0)).MaxBy(severity => severity.Value).Key is var usual and not Next
+            ? $"the pages in {file.Path} have severity=\"{usual}\", and the new ones would miss that route. "
+                + $"Add --severity=page={usual} to keep it, or --severity=page={Next} to change it"
+                + (
+                    ClassicRules.Recognize(_alerts.ConvertAll(alert => alert.Name))
+                        ? $". Those are the classic rules: {ClassicRules.UpgradeStep}"
+                        : ""
+                )
+            : null;
     }
 }

@@ -17,23 +17,12 @@ internal static class RulesCommand
             "A rules file for Prometheus, or a PrometheusRule for its operator (default: prometheus). "
                 + "Example: --format=operator"
         );
-        var file = Flag.Text(
-            "--config.file=FILE",
-            "The exporter's configuration, which selects and changes the rules."
-        );
-        var profile = Flag.Word(
-            "--profile=NAME",
-            "compact (recommended) or classic "
-                + "(default: that of --config.file, else of the file at --output, else classic).",
-            ["classic", "compact"]
-        );
-        var watchdog = Flag.Switch(
-            "--watchdog",
-            "Add an alert that always fires to the compact rules, for a dead man's switch"
-        );
+        var file = Flag.Text("--config.file=FILE", "The exporter's configuration, which changes the rules.");
+        var profile = new Option<string>("--profile") { Hidden = true };
+        var watchdog = Flag.Switch("--watchdog", "Add an alert that always fires, for a dead man's switch");
         var runbooks = Flag.Text(
             "--runbook-url=URL",
-            "Your runbooks (default: the exporter's). The alert is the fragment (#clustermgrnoleader), or replaces "
+            "Your runbooks (default: the exporter's). The alert is the fragment (#clustermgrquorumdown), or replaces "
                 + "{alert}. Example: --runbook-url=https://wiki.example.com/clustermgr"
         );
         var dashboards = Flag.Text(
@@ -44,12 +33,9 @@ internal static class RulesCommand
         var sets = Flag.Texts(
             "--set=ALERT.KEY=VALUE",
             "Change for, keep_firing_for, severity or a threshold of an alert; may be repeated. Example: "
-                + "--set=NoQuorumMargin.for=15m"
+                + "--set=ExporterAbsent.for=15m"
         );
-        var drops = Flag.Texts(
-            "--drop=ALERT[,ALERT]",
-            "Leave alerts out; may be repeated. Example: --drop=TaskSwitchOff"
-        );
+        var drops = Flag.Texts("--drop=ALERT[,ALERT]", "Leave alerts out; may be repeated. Example: --drop=NameClash");
         var output = Flag.Text("--output=FILE", "Write this file instead of stdout, atomically.");
         return new CliCommand(
             "rules",
@@ -77,12 +63,11 @@ internal static class RulesCommand
                 var config = ReadConfig(values, file);
                 var target = parse.GetValue(output) is { } path ? new RulesOutput(path, values.Errors) : null;
                 var replaced = target?.Replaced;
-                var named = values.IsGiven(profile)
-                    ? RuleProfile.Parse(values.Word(profile) ?? "", out _)
-                    : FindProfile(config, replaced, values);
-                var chosen = named ?? RuleProfile.Classic;
+                if (values.IsGiven(profile))
+                {
+                    values.Read(profile, ClassicRules.CheckProfile);
+                }
                 var editor = new RuleEditor(
-                    chosen,
                     (_, text) => values.Errors.Add(text),
                     (_, text) => values.Warnings.Add(text)
                 )
@@ -91,9 +76,7 @@ internal static class RulesCommand
                 };
                 var rules = editor.Rules;
                 // Rename severities before applying --set, so that a severity from --set is not renamed twice.
-                rules.Change(block =>
-                    block.WithSeverity(options.RenameShipped(block.Severity)).WithPageSeverity(options.Rename("page"))
-                );
+                rules.Change(block => block.WithSeverity(options.RenameShipped(block.Severity)));
                 foreach (var change in (config?.RuleSettings.Changes ?? []).Concat(ReadChanges(values, sets, drops)))
                 {
                     if (change.Line == 0 && editor.IsForExporter(change))
@@ -126,7 +109,18 @@ internal static class RulesCommand
                     var isConfigured =
                         values.Errors.Count == 0 && text == RuleTexts.GetConfigured(config with { Rules = null });
                     text = isConfigured ? RuleTexts.Sign(text) : text;
-                    CheckEarlier([config.Rules, replaced], text, chosen, options, values);
+                }
+                foreach (var earlier in new[] { config?.Rules, replaced }.OfType<RulesFile>().Distinct())
+                {
+                    var comparison = new EarlierRules(earlier, text);
+                    if (!options.Severities.ContainsKey("page") && comparison.FindLostSeverity() is { } error)
+                    {
+                        values.Errors.Add(error);
+                    }
+                    else if (config is not null && comparison.IsChanged)
+                    {
+                        values.Warnings.Add(comparison.DescribeChanges());
+                    }
                 }
                 return _ =>
                 {
@@ -151,10 +145,6 @@ internal static class RulesCommand
                                 + "Alertmanager. Those of alertmanager.example.yaml match page and critical."
                         );
                     }
-                    if (exit == ExitCodes.Done && named is null)
-                    {
-                        session.Error.WriteLine("These are the classic rules. For a new site, use --profile=compact.");
-                    }
                     return Task.FromResult(exit);
                 };
             }
@@ -169,42 +159,6 @@ internal static class RulesCommand
         return loaded?.Config;
     }
 
-    /// <summary>Returns the profile that the site uses; null if nothing shows it.</summary>
-    private static RuleProfile? FindProfile(ExporterConfig? config, RulesFile? replaced, FlagValues values)
-    {
-        if (config is not null && config.RuleSettings.Profile != RuleProfile.Unnamed)
-        {
-            return config.RuleSettings.Profile;
-        }
-        var found = RuleTexts.FindProfile(config?.Rules?.Text ?? "") ?? RuleTexts.FindProfile(replaced?.Text ?? "");
-        if (found is null && config?.Rules is { } own)
-        {
-            values.Errors.Add($"{own.Path} does not show its profile; add --profile=compact or --profile=classic");
-        }
-        return found;
-    }
-
-    private static void CheckEarlier(
-        RulesFile?[] files,
-        string next,
-        RuleProfile profile,
-        ShippedOptions options,
-        FlagValues values
-    )
-    {
-        foreach (var earlier in files.OfType<RulesFile>().Distinct().Select(file => new EarlierRules(file, next)))
-        {
-            if (!options.Severities.ContainsKey("page") && earlier.FindLostSeverity(profile) is { } error)
-            {
-                values.Errors.Add(error);
-            }
-            else if (earlier.IsChanged)
-            {
-                values.Warnings.Add(earlier.DescribeChanges());
-            }
-        }
-    }
-
     private static IEnumerable<RuleChange> ReadChanges(FlagValues values, Option<string[]> sets, Option<string[]> drops)
     {
         foreach (var set in values.Parse.GetValue(sets) ?? [])
@@ -215,7 +169,7 @@ internal static class RulesCommand
             }
             else
             {
-                values.Errors.Add($"--set {Quoted.From(set)} is not an ALERT.KEY=VALUE; write NoQuorumMargin.for=15m");
+                values.Errors.Add($"--set {Quoted.From(set)} is not an ALERT.KEY=VALUE; write ExporterAbsent.for=15m");
             }
         }
         foreach (var alert in string.Join(',', values.Parse.GetValue(drops) ?? []).Split(',', Parts))

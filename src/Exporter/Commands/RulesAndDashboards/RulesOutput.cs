@@ -11,7 +11,7 @@ internal sealed class RulesOutput
 {
     private readonly string _path;
 
-    /// <param name="errors">Receives an error if the file cannot be read, because its profile is then unknown.</param>
+    /// <param name="errors">Receives an error if the file cannot be read, because its pages are then unknown.</param>
     public RulesOutput(string path, ICollection<string> errors)
     {
         _path = path;
@@ -23,8 +23,7 @@ internal sealed class RulesOutput
         if (text is null || text.Contains('\0', StringComparison.Ordinal))
         {
             errors.Add(
-                $"--output {path}: {(text is null ? problem : "is not UTF-8 text")}. "
-                    + "To replace it, move it away, and name its profile with --profile"
+                $"--output {path}: {(text is null ? problem : "is not UTF-8 text")}. " + "To replace it, move it away"
             );
             return;
         }

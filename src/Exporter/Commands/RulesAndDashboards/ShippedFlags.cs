@@ -17,7 +17,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
 
     private readonly Option<string[]> _severity = Flag.Texts(
         "--severity=OLD=NEW[,OLD=NEW]",
-        "Your names of the severities page, ticket and none. Example: --severity=page=critical,ticket=warning"
+        "Your severities for page (default: critical), ticket (warning) and none. Example: --severity=page=p1,ticket=p3"
     );
 
     private readonly Option<string> _namespace = Flag.Text("--namespace=NAME", "Namespace of the Kubernetes objects.");
@@ -78,7 +78,7 @@ internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
             }
             else
             {
-                severities[ShippedOptions.GetClassic(old)] = @new;
+                severities[ShippedOptions.GetRole(old)] = @new;
             }
         }
         return severities.ToImmutable();

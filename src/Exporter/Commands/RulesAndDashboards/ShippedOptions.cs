@@ -13,10 +13,11 @@ internal sealed record ShippedOptions(
 {
     public string Rename(string severity) => Severities.GetValueOrDefault(severity, severity);
 
-    /// <summary>Renames a severity of either shipped rules file.</summary>
-    public string RenameShipped(string severity) => Severities.GetValueOrDefault(GetClassic(severity), severity);
+    /// <summary>Renames a severity of the shipped rules or dashboards.</summary>
+    public string RenameShipped(string severity) => Severities.GetValueOrDefault(GetRole(severity), severity);
 
-    public static string GetClassic(string severity) =>
+    /// <summary>The flag --severity takes the roles page and ticket, or their shipped severities.</summary>
+    public static string GetRole(string severity) =>
         severity switch
         {
             "critical" => "page",

@@ -26,7 +26,7 @@ internal static class ConfigCheck
         {
             session.WriteError(
                 $"{config.Rules!.Path} does not work with this exporter: {result.RulesFailure}; install the rules that "
-                    + $"it prints: {config.RuleSettings.Profile.GetPrintCommand(source.File, config.Rules.Path)}"
+                    + $"it prints: {RulesFile.GetPrintCommand(source.File, config.Rules.Path)}"
             );
             return ExitCodes.Failed;
         }

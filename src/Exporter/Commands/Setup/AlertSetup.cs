@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
@@ -25,31 +24,21 @@ internal sealed record AlertSetup(List<Dictionary<string, string>> Pages, List<U
             [
                 .. from rule in rules.All
                 where config.PageSeverities.Contains(rule.Severity)
-                select GetLabels(rule.Name, rule.Labels.Concat(external), rules.Profile),
+                select GetLabels(rule.Name, rule.Labels.Concat(external)),
             ],
             [],
             !ReplacesLinks(external)
         );
     }
 
-    public static Dictionary<string, string> GetLabels(
-        string alert,
-        IEnumerable<KeyValuePair<string, string>> labels,
-        RuleProfile profile
-    )
+    public static Dictionary<string, string> GetLabels(string alert, IEnumerable<KeyValuePair<string, string>> labels)
     {
         var shortName = alert.Replace(BuiltInRules.Prefix, "", StringComparison.Ordinal);
         var name = LabelNames.ToSnakeCase(shortName);
-        KeyValuePair<string, string>[] ofSeries = (profile.Shipped == RuleProfile.Classic, shortName) switch
+        KeyValuePair<string, string>[] ofSeries = shortName switch
         {
-            (true, "Outage") => [new("page", "member_fault"), new("scope", "cluster"), new("subject", "any subject")],
-            (true, _) when ConditionKind.Find(name) is not null => [new("condition", name)],
-            (false, nameof(PageKind.QuorumDown) or nameof(PageKind.MonitoringBlind)) => [new("page", name)],
-            (false, _) when Enum.TryParse<PageKind>(shortName, out _) =>
-            [
-                new("page", name),
-                new("subject", "any subject"),
-            ],
+            nameof(PageKind.QuorumDown) or nameof(PageKind.MonitoringBlind) => [new("page", name)],
+            _ when Enum.TryParse<PageKind>(shortName, out _) => [new("page", name), new("subject", "any subject")],
             _ => [],
         };
         return ofSeries.Prepend(new("alertname", alert)).Concat(labels).DistinctBy(label => label.Key).ToDictionary();

@@ -17,19 +17,11 @@ internal static class AlertmanagerChecks
             + """{{ println .Annotations.description .Annotations.runbook_url }}{{ end }}'"""
     );
 
-    private static readonly Check ClassicWithoutRoutes = Check.Warn(
-        "profile",
-        "the exporter sends the classic alerts, and this Alertmanager lacks their routes and inhibitions",
-        "set rules: { profile: compact } in the exporter's configuration; its pages have severity=\"critical\". "
-            + "It sends no Watchdog: first give a dead man's switch alerting.heartbeat_url"
-    );
-
     public static async Task<List<Check>> RunAsync(
         AlertmanagerClient client,
         string name,
         ExporterConfig config,
         AlertSetup alerts,
-        bool getsClassicAlerts,
         int addresses,
         CancellationToken ct
     )
@@ -43,7 +35,6 @@ internal static class AlertmanagerChecks
                 Check?[] found =
                 [
                     CheckConfiguration(name, status.Yaml),
-                    getsClassicAlerts && !status.HasClassicRoutes(pages) ? ClassicWithoutRoutes : null,
                     status.CheckReceivers(pages),
                     status.CheckSeverity(pages),
                     status.CheckGrouping(pages),
@@ -113,7 +104,7 @@ internal static class AlertmanagerChecks
             : Check.Ok("alertmanager", name);
 
     /// <summary>A silence that names one subject matches none of these label sets. It is fatal to hide every outage:
-    /// the pages about the quorum and about clients, or the classic Outage.</summary>
+    /// the pages about the quorum and about clients.</summary>
     private static Check CheckSilences(JsonElement silences, ExporterConfig config, AlertSetup alerts)
     {
         var active = silences
@@ -130,7 +121,6 @@ internal static class AlertmanagerChecks
                 .ToList()
             where hidden.Count > 0
             let isFatal = hidden.Count == alerts.Pages.Count
-                || hidden.Contains("ClustermgrOutage")
                 || (hidden.Contains("ClustermgrQuorumDown") && hidden.Contains("ClustermgrAllClientsFail"))
             let id = silence.GetProperty("id")
             let what = hidden.Count == alerts.Pages.Count ? "all pages" : Check.List(hidden)

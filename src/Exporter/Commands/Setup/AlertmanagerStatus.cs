@@ -1,4 +1,3 @@
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;
@@ -61,13 +60,12 @@ internal sealed class AlertmanagerStatus
     /// <summary>Reports a page that goes only where tickets go, although critical alerts have a route.</summary>
     public Check? CheckSeverity(IEnumerable<Dictionary<string, string>> pages)
     {
-        var critical = RuleProfile.Compact.PageSeverity;
+        var critical = BuiltInRules.PageSeverity;
         foreach (var page in pages)
         {
             var (name, severity) = (page["alertname"], page.GetValueOrDefault("severity", ""));
-            var profile = severity == RuleProfile.Classic.PageSeverity ? RuleProfile.Classic : RuleProfile.Compact;
             var reached = GetReceivers(name, severity);
-            var ofTickets = GetReceivers("ClustermgrTicket", profile.TicketSeverity);
+            var ofTickets = GetReceivers("ClustermgrTicket", BuiltInRules.TicketSeverity);
             if (reached.Count == 0 || reached.Except(ofTickets).Any())
             {
                 continue;
@@ -78,11 +76,10 @@ internal sealed class AlertmanagerStatus
                 return Check.Fail(
                     "severity",
                     $"{detail}; critical alerts reach {pager}",
-                    $"route that severity to {pager} too. If the classic rules are loaded by mistake, set "
-                        + $"rules: {{ profile: compact }}, and load the output of {RuleProfile.PrintCommand}"
+                    $"route that severity to {pager} too, or give the pages severity=\"{critical}\""
                 );
             }
-            var usual = GetReceivers("Other", RuleProfile.Compact.TicketSeverity).Concat(ofTickets);
+            var usual = GetReceivers("Other", BuiltInRules.TicketSeverity).Concat(ofTickets);
             if (GetReceivers("Other", critical).Except(usual).FirstOrDefault() is { } ofOthers)
             {
                 return Check.Warn(
@@ -99,11 +96,6 @@ internal sealed class AlertmanagerStatus
         return null;
     }
 
-    /// <summary>Whether a route singles out the classic alert Outage, as those of the example do.</summary>
-    public bool HasClassicRoutes(List<Dictionary<string, string>> pages) =>
-        pages.Find(page => page["alertname"] == "ClustermgrOutage") is not { } outage
-        || !GetRoutes(outage).SequenceEqual(GetRoutes(new(outage) { ["alertname"] = "ClustermgrOther" }));
-
     /// <summary>Returns a warning if pages with different names, or of different clusters, share a group.</summary>
     public Check? CheckGrouping(IEnumerable<Dictionary<string, string>> pages)
     {
@@ -116,7 +108,7 @@ internal sealed class AlertmanagerStatus
         foreach (var names in groups)
         {
             var route = names.Key.Route;
-            // On purpose, the classic routes join the symptoms of one page, and the clusters of one dead exporter.
+            // A site may join the clusters of one dead exporter on purpose.
             var joinsClusters =
                 !route.GroupBy.Intersect(CustomRules.ClusterLabels).Any()
                 && names.Any(name => name != "ClustermgrExporterAbsent");

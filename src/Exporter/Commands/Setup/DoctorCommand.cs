@@ -82,7 +82,7 @@ internal static class DoctorCommand
             var rules = engine is null ? null : new RuleEngineChecks(engine, await engine.GetRulesAsync(ct), ct);
             if (store is not null)
             {
-                await new ScrapeChecks(store, config, rules!.Profile, session, ct).RunAsync(checks);
+                await new ScrapeChecks(store, config, session, ct).RunAsync(checks);
             }
             if (rules is not null)
             {
@@ -96,16 +96,12 @@ internal static class DoctorCommand
         alerts ??= AlertSetup.FromConfig(config, loaded.Alerting);
         checks.Add(status is null ? [] : [CheckLinks(status, alerts)]);
 
-        var sendsClassic =
-            loaded.Alerting is not null && BuiltInRules.Load(config).Profile.Shipped == RuleProfile.Classic;
         var addresses = await AlertmanagerChecks.CountAddressesAsync(loaded.Alerting, alerts, ct);
         foreach (var (name, client) in site.ConnectAlertmanagers(alerts.Alertmanagers, session.Time))
         {
             using (client)
             {
-                checks.Add(
-                    await AlertmanagerChecks.RunAsync(client, name, config, alerts, sendsClassic, addresses, ct)
-                );
+                checks.Add(await AlertmanagerChecks.RunAsync(client, name, config, alerts, addresses, ct));
             }
         }
         if (!checks.All.Exists(check => check.Link == "alertmanager"))

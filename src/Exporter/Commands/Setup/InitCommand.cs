@@ -13,7 +13,7 @@ internal static class InitCommand
     private const string Help = """
         Find a cluster from one member, and write the files that monitor it.
 
-        It writes a configuration, a scrape job, the compact rules and the dashboards, and never overwrites a file.
+        It writes a configuration, a scrape job, the rules and the dashboards, and never overwrites a file.
         For a further cluster, it prints the entry to add to the configuration.
 
         Exit code: 0 written, 1 not all members were found or a file cannot be written, 2 a flag is invalid.

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Alerting.Rules.Editing;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -12,20 +13,14 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
 {
     private const string Link = "rules";
 
-    private readonly RuleProfile _configured = BuiltInRules.Load(config).Profile;
-
-    private string Fix => $"load only the file that this command writes: {_configured.GetPrintCommand(configFile)}";
-
-    public static RuleProfile GetProfile(List<JsonNode> rules) =>
-        RuleProfile.Recognize(rules.ConvertAll(rule => $"{rule["name"]}")) ?? RuleProfile.Compact;
+    private string Fix => $"load only the file that this command writes: {RulesFile.GetPrintCommand(configFile)}";
 
     /// <summary>Returns the rules that page. A site may have renamed the severity that most pages have.</summary>
     public static List<JsonNode> FindPages(List<JsonNode> rules, ExporterConfig config)
     {
-        var profile = GetProfile(rules);
-        var shipped = RuleTexts.ListAlerts(profile.ReadRules());
+        var shipped = RuleTexts.ListAlerts(BuiltInRules.Read());
         var usual = rules
-            .Where(rule => shipped.Contains(($"{rule["name"]}", profile.PageSeverity)))
+            .Where(rule => shipped.Contains(($"{rule["name"]}", BuiltInRules.PageSeverity)))
             .GroupBy(GetSeverity)
             .MaxBy(same => same.Count());
         return
@@ -39,14 +34,12 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
     /// <param name="version">The version of the rules that the running exporter ships.</param>
     public Check Judge(double? version)
     {
-        Check?[] findings =
-        [
-            FindFault(),
-            CompareVersion(version),
-            CompareProfile() ?? CompareAlerts() ?? FindDoubleDelay(),
-        ];
-        return findings.OfType<Check>().MaxBy(check => check.Result)
-            ?? Check.Ok(Link, $"{GetProfile(loaded).Name}, version {version}");
+        if (ClassicRules.Recognize(loaded.ConvertAll(rule => $"{rule["name"]}")))
+        {
+            return Check.Fail(Link, "the classic rules are loaded, which lack many pages", ClassicRules.UpgradeStep);
+        }
+        Check?[] findings = [FindFault(), CompareVersion(version), CompareAlerts() ?? FindDoubleDelay()];
+        return findings.OfType<Check>().MaxBy(check => check.Result) ?? Check.Ok(Link, $"version {version}");
     }
 
     private static string GetSeverity(JsonNode rule) => $"{rule["labels"]?["severity"]}";
@@ -55,11 +48,10 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
     {
         if (loaded.Count == 0)
         {
-            var choice = _configured == RuleProfile.Unnamed ? " (a new site adds --profile=compact)" : "";
             return Check.Fail(
                 Link,
                 "none is loaded, so nothing can page",
-                $"{Fix}{choice}; with the operator, check ruleSelector"
+                $"{Fix}; with the operator, check ruleSelector"
             );
         }
         if (loaded.Count(rule => $"{rule["name"]}" == "ClustermgrExporterAbsent") is > 1 and var sets)
@@ -81,27 +73,6 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
         return found == $"{version}"
             ? null
             : Check.Fail(Link, $"version {found} is loaded, and the exporter has version {version}", Fix);
-    }
-
-    private Check? CompareProfile()
-    {
-        var profile = GetProfile(loaded);
-        if (profile == _configured.Shipped)
-        {
-            return null;
-        }
-        return profile == RuleProfile.Compact
-            ? Check.Warn(
-                Link,
-                "compact, but the status page and status use other alert names and severities",
-                "set rules: { profile: compact } in the exporter's configuration, in place of any rules_file"
-            )
-            : Check.Fail(
-                Link,
-                "the classic rules are loaded instead of the compact ones, "
-                    + $"so pages lack severity=\"{_configured.PageSeverity}\"",
-                Fix
-            );
     }
 
     /// <summary>The exporter applies the durations of the alert Ticket. Rules that were printed with --set do so too.</summary>
@@ -127,7 +98,7 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
         var missing = expected.Except(actual).OrderByDescending(IsPage).ToList();
         // A site may add alerts of its own, so only the built-in ones can be too many.
         var dropped = RuleTexts
-            .ListAlerts(_configured.ReadRules())
+            .ListAlerts(BuiltInRules.Read())
             .Select(alert => alert.Name)
             .Except(expected.Select(alert => alert.Name))
             .Intersect(actual.Select(alert => alert.Name));
@@ -140,11 +111,8 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
         {
             return null;
         }
-        // A configuration that says nothing about rules leaves their changes to the flags of the command rules.
         // Whether a page with another severity still reaches the pager is for the routes to show.
-        var losesPage =
-            _configured != RuleProfile.Unnamed
-            && missing.Exists(alert => IsPage(alert) && !actual.Exists(other => other.Name == alert.Name));
+        var losesPage = missing.Exists(alert => IsPage(alert) && !actual.Exists(other => other.Name == alert.Name));
         return new(
             Link,
             losesPage ? Check.Grade.Failed : Check.Grade.Warning,

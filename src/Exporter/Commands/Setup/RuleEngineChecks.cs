@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
@@ -15,8 +14,6 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
         "Prometheus sends alerts to none",
         "add yours to alerting.alertmanagers in prometheus.yml"
     );
-
-    public RuleProfile Profile => LoadedRules.GetProfile(rules ?? []);
 
     /// <param name="version">The version of the rules that the running exporter ships.</param>
     /// <returns>Null if the server evaluates no rules.</returns>
@@ -43,8 +40,7 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
                     $"{rule["name"]}",
                     (rule["labels"] as JsonObject ?? [])
                         .ToDictionary(label => label.Key, label => $"{label.Value}")
-                        .Concat(external),
-                    Profile
+                        .Concat(external)
                 )
             ),
             alertmanagers ?? [],

@@ -9,7 +9,6 @@ namespace ClustermgrExporter.Commands.Setup;
 internal sealed class ScrapeChecks(
     PrometheusClient store,
     ExporterConfig config,
-    RuleProfile profile,
     AdminSession session,
     CancellationToken ct
 )
@@ -17,10 +16,11 @@ internal sealed class ScrapeChecks(
     /// <summary>After a reload, Prometheus takes 5 s to discover targets and Alertmanagers.</summary>
     public static readonly TimeSpan DiscoveryTime = TimeSpan.FromSeconds(7);
 
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(60);
+
     public async Task RunAsync(CheckList checks)
     {
-        var maxInterval = TimeSpan.FromSeconds(profile == RuleProfile.Classic ? 30 : 60);
-        var (targets, hasSeries) = await AwaitTargetsAsync(maxInterval);
+        var (targets, hasSeries) = await AwaitTargetsAsync();
         var target = CheckTargets(targets, hasSeries);
         checks.Add(target);
         if (target.Result != Check.Grade.Failed)
@@ -34,14 +34,14 @@ internal sealed class ScrapeChecks(
         if (targets is [_, ..])
         {
             var limits = new ScrapeLimits(await store.GetConfigAsync(ct), targets);
-            checks.Add(CheckInterval(targets, maxInterval), limits.CheckLabels());
+            checks.Add(CheckInterval(targets), limits.CheckLabels());
             checks.Add(limits.FindLowSampleLimit(config.Clusters.Length));
         }
     }
 
     /// <summary>Finds the exporter's targets, and waits for the first scrape of a job that has just been
     /// added.</summary>
-    private async Task<(List<JsonNode>? Targets, bool HasSeries)> AwaitTargetsAsync(TimeSpan maxInterval)
+    private async Task<(List<JsonNode>? Targets, bool HasSeries)> AwaitTargetsAsync()
     {
         var began = session.Time.GetTimestamp();
         for (var round = 0; ; round++)
@@ -55,9 +55,9 @@ internal sealed class ScrapeChecks(
             var targets = all is null ? null : SelectOwn(all, known ?? []);
             var patience =
                 targets is [] && known is not [_, ..] ? DiscoveryTime
-                : targets?.Exists(target => $"{target["health"]}" == "unknown" && !(GetInterval(target) > maxInterval))
+                : targets?.Exists(target => $"{target["health"]}" == "unknown" && !(GetInterval(target) > MaxInterval))
                     is true
-                    ? DiscoveryTime + maxInterval
+                    ? DiscoveryTime + MaxInterval
                 : TimeSpan.Zero;
             if (session.Time.GetElapsedTime(began) >= patience)
             {
@@ -110,11 +110,7 @@ internal sealed class ScrapeChecks(
     /// <summary>The rules count votes by these labels. If scrapers add one, no exporter overrules another.</summary>
     private async Task<IEnumerable<Check>> FindAddedLabelsAsync()
     {
-        var labels =
-            profile == RuleProfile.Classic
-                ? "page, subject, host, disk_id, peer, idc, task"
-                : "page, subject, host, disk_id";
-        var groups = $"count by (cluster, {labels}) (clustermgr_up)";
+        var groups = "count by (cluster, page, subject, host, disk_id) (clustermgr_up)";
         var split = await store.QueryAsync($"{groups} and on (cluster) count by (cluster) ({groups}) > 1", ct) ?? [];
         return from name in split.SelectMany(series => series.AsObject().Select(label => label.Key)).Distinct()
             where name != "cluster"
@@ -131,9 +127,8 @@ internal sealed class ScrapeChecks(
         return from series in late.Take(1)
             select Check.Warn(
                 "lag",
-                $"the newest sample of {series["instance"]} is over 70 s old, so "
-                    + (profile == RuleProfile.Classic ? "the classic rules cannot page" : "pages come late"),
-                "repair the remote write of its scraper. Only the compact rules of 1.9.0 and later page with late samples"
+                $"the newest sample of {series["instance"]} is over 70 s old, so pages come late",
+                "repair the remote write of its scraper"
             );
     }
 
@@ -173,12 +168,12 @@ internal sealed class ScrapeChecks(
 
     private static TimeSpan? GetInterval(JsonNode target) => DurationText.ParseUnbounded($"{target["scrapeInterval"]}");
 
-    private static Check CheckInterval(List<JsonNode> targets, TimeSpan most) =>
+    private static Check CheckInterval(List<JsonNode> targets) =>
         targets.Max(GetInterval) is not { } slowest ? Check.Skip("interval", "this server does not report it")
-        : slowest <= most ? Check.Ok("interval", $"scraped every {DurationText.Format(slowest)}")
+        : slowest <= MaxInterval ? Check.Ok("interval", $"scraped every {DurationText.Format(slowest)}")
         : Check.Fail(
             "interval",
-            $"scraped every {DurationText.Format(slowest)}; the rules need {DurationText.Format(most)} or less",
+            $"scraped every {DurationText.Format(slowest)}; the rules need {DurationText.Format(MaxInterval)} or less",
             "set scrape_interval: 15s for the job"
         );
 

@@ -55,7 +55,6 @@ internal sealed record SetupFiles(
                         "commonLabels: { release: kube-prometheus-stack } "
                             + "# the name of your kube-prometheus-stack release",
                         "externalUrl: \"\" # where browsers reach the exporter; links in alerts lead there",
-                        "rules: { profile: compact }",
                         "serviceMonitor: { enabled: true }",
                         "prometheusRule: { enabled: true }",
                         "dashboards: { enabled: true }",
@@ -71,12 +70,11 @@ internal sealed record SetupFiles(
                     "exporter.yaml",
                     Join([
                         .. RenderCluster(),
-                        "rules: { profile: compact }",
                         $"links: {{ exporter: {ExporterAddress.DefaultUrl} }} # commands such as status ask it",
                     ])
                 ),
                 ("scrape-job.yaml", ScrapeJob),
-                (RulesFile, RuleProfile.Compact.ReadRules()),
+                (RulesFile, BuiltInRules.Read()),
                 .. DashboardsCommand
                     .Names.Select(name => $"dashboards/{name}.json")
                     .Select(file => (file, EmbeddedFile.Read(file, typeof(SetupFiles)))),

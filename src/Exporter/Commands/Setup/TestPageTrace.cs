@@ -186,7 +186,7 @@ internal sealed class TestPageTrace(
         }
         if (!rules.Exists(IsOurs))
         {
-            throw Stop(Link, $"{engine.Url} has no rule {Alert}", $"load the output of {RuleProfile.PrintCommand}");
+            throw Stop(Link, $"{engine.Url} has no rule {Alert}", $"load the output of {RulesFile.PrintCommand}");
         }
         await AwaitAsync(
             Link,
@@ -198,7 +198,7 @@ internal sealed class TestPageTrace(
                     ? $"{Alert} fires in {engine.Url}"
                     : null,
             $"{Alert} does not fire in {engine.Url}",
-            "check the rule's error and --selector. The classic rules also need recording rules and the _info series"
+            "check the rule's error and --selector"
         );
 
         static bool IsOurs(JsonNode rule) => $"{rule["name"]}" == Alert;
@@ -264,7 +264,7 @@ internal sealed class TestPageTrace(
     {
         var pages =
             from kind in Enum.GetNames<PageKind>()
-            select AlertSetup.GetLabels(BuiltInRules.Prefix + kind, server.Labels, RuleProfile.Compact);
+            select AlertSetup.GetLabels(BuiltInRules.Prefix + kind, server.Labels);
         if (server.Status?.CheckGrouping(pages.Append(server.Labels)) is { } warning)
         {
             checks.Add(warning);

@@ -145,8 +145,5 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     private static ExporterAlerts Read(AlertListDocument list) =>
         list.At is not null
             ? new(list, null)
-            : CreateUnknown(
-                "the exporter has just started",
-                "the exporter has not evaluated its alerts"
-            );
+            : CreateUnknown("the exporter has just started", "the exporter has not evaluated its alerts");
 }

@@ -151,7 +151,6 @@ internal sealed class StatusPoll(
             {
                 Paging = PageList.None,
                 IsOneOffCheck = true,
-                PagesAtOnce = _rules.Profile.Shipped == RuleProfile.Compact,
             }
         );
         string?[] doubts =

@@ -18,7 +18,6 @@ internal sealed class AlertListing(ClusterRuleEvaluator evaluator)
         "cubefs_cluster",
         "exported_cluster",
         "page",
-        "scope",
         "severity",
     ];
 
@@ -47,14 +46,13 @@ internal sealed class AlertListing(ClusterRuleEvaluator evaluator)
         )
         {
             Outranked = [.. namesakes.SelectMany(same => same.Skip(1))],
-            Profile = evaluator.Rules.Profile,
             PagesWithoutFor = evaluator.Rules.PagesWithoutFor,
         };
     }
 
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>
         alerts
-            .Where(alert => !alert.Rule.Traits.IsHidden)
+            .Where(alert => !BuiltInRules.IsWatchdog(alert.Rule))
             .OrderByDescending(alert => evaluator.Rules.GetSeverity(alert.Labels["severity"]))
             .ThenBy(alert => evaluator.Rules.All.IndexOf(alert.Rule, 0, ReferenceEqualityComparer.Instance))
             .ThenBy(alert => alert.Labels.ToString(), StringComparer.Ordinal)

@@ -64,9 +64,8 @@ internal sealed class ClusterRuleEvaluator(
             // Ignore rendering errors: only this metric family is lost, and /metrics reports the same error.
             samples.Render(family, analysis, static (_, _) => { });
         }
-        // The compact rules then take the vote, as they do in Prometheus.
-        var votes = Rules.Profile.Shipped == RuleProfile.Compact ? analysis.Sidecar.ClearedByPeers : [];
-        foreach (var clear in votes.Distinct())
+        // The rules then take the vote, as they do in Prometheus.
+        foreach (var clear in analysis.Sidecar.ClearedByPeers.Distinct())
         {
             Add(
                 "clustermgr_page",

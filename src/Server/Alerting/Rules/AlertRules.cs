@@ -22,12 +22,10 @@ internal sealed record AlertRules : RuleSet
     /// <summary>The metric families of a cluster that these rules read.</summary>
     public ImmutableArray<FamilyRenderer<ClusterAnalysis>> ClusterFamilies { get; }
 
-    public RuleProfile Profile { get; init; } = RuleProfile.Classic;
-
     /// <summary>The rules whose alerts are sent as ClustermgrTicket.</summary>
     public TicketDelivery Tickets { get; init; } = TicketDelivery.None;
 
-    public ImmutableArray<string> PageSeverities { get; init; } = ["page"];
+    public ImmutableArray<string> PageSeverities { get; init; } = ExporterConfig.DefaultPageSeverities;
 
     /// <summary>The number of rules in the rules file that the exporter cannot evaluate.</summary>
     public int Skipped { get; init; }
@@ -52,7 +50,6 @@ internal sealed record AlertRules : RuleSet
         {
             PageSeverities = PageSeverities,
             Failure = Failure,
-            Profile = Profile,
             Tickets = Tickets,
             PagesWithoutFor = PagesWithoutFor,
         };

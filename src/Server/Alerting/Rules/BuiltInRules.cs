@@ -1,6 +1,5 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Configuration;
-using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Status.Verdicts;
@@ -17,29 +16,44 @@ internal static class BuiltInRules
 
     public const string Prefix = "Clustermgr";
 
+    public const string File = "clustermgr.rules.yaml";
+
+    public const string PageSeverity = "critical",
+        TicketSeverity = "warning";
+
     private const string Watchdog = "ClustermgrWatchdog";
 
     private static readonly Lazy<AlertRules> Shipped = new(() =>
-        AlertRules.Parse(RuleProfile.Classic.ReadRules(), RuleProfile.Classic.File)
-    );
+    {
+        var all = AlertRules.Parse(Read(), File).All;
+        var rules = TicketRules.Combine(
+            [.. all.Where(rule => !TicketRules.NotEvaluated.Contains(rule.Name))],
+            all.Single(rule => rule.Name == Ticket.AlertName),
+            TicketRules.Parse(TicketRules.Read())
+        );
+        return MarkPages(rules, ExporterConfig.DefaultPageSeverities);
+    });
 
+    /// <summary>Returns the text of the rules for Prometheus.</summary>
+    public static string Read() => EmbeddedFile.Read(File);
+
+    /// <summary>Returns the rules of a configuration that says nothing about rules.</summary>
     public static AlertRules LoadShipped() => Shipped.Value;
 
     /// <summary>Loads the rules of a validated configuration.</summary>
-    public static AlertRules Load(ExporterConfig config)
-    {
-        var problems = new ConfigProblems(config.Rules?.Path ?? "");
-        var areBuiltIn = config.Rules is null && config.RuleSettings == RuleSettings.Default;
-        var rules = areBuiltIn
-            ? LoadShipped() with
-            {
-                Profile = RuleProfile.Unnamed,
-            }
-            : CustomRules.Load(config, problems, new(""));
+    public static AlertRules Load(ExporterConfig config) =>
+        MarkPages(
+            config.Rules is null && config.RuleSettings == RuleSettings.Default
+                ? LoadShipped()
+                : CustomRules.Load(config, new(""), new("")),
+            config.PageSeverities
+        );
 
+    private static AlertRules MarkPages(AlertRules rules, ImmutableArray<string> severities)
+    {
         var pages =
-            from rule in rules.Profile == RuleProfile.Compact ? rules.All : []
-            where Enum.TryParse<PageKind>(rule.ShortName, out _) && config.PageSeverities.Contains(rule.Severity)
+            from rule in rules.All
+            where Enum.TryParse<PageKind>(rule.ShortName, out _) && severities.Contains(rule.Severity)
             select new Alert(rule.ShortName, Severity.Page, "", "")
             {
                 SeverityLabel = rule.Severity,
@@ -47,15 +61,13 @@ internal static class BuiltInRules
                     .Labels.ToImmutableSortedDictionary(StringComparer.Ordinal)
                     .SetItem("alertname", rule.Name),
             };
-        return rules with { PageSeverities = config.PageSeverities, PagesWithoutFor = [.. pages] };
+        return rules with { PageSeverities = severities, PagesWithoutFor = [.. pages] };
     }
 
     /// <summary>Selects the alerts about a cluster, and only the recording rules that they need.</summary>
     public static AlertRules SelectClusterRules(AlertRules rules)
     {
-        var candidates = rules
-            .All.Where(rule => IsSent(rule) && !IsExporterRule(rule, rules.All) && !CountsSidecars(rule))
-            .ToList();
+        var candidates = rules.All.Where(rule => !rule.NeedsPrometheus && !IsExporterRule(rule, rules.All)).ToList();
         var needed = candidates.FindAll(rule => rule.IsAlert);
         candidates.RemoveAll(rule => rule.IsAlert);
         for (var i = 0; i < needed.Count; i++)
@@ -67,21 +79,15 @@ internal static class BuiltInRules
         return rules.Where(needed.ToHashSet().Contains);
     }
 
-    /// <summary>Whether the rule compares voters with sidecars; only Prometheus sees all sidecars.</summary>
-    private static bool CountsSidecars(Rule rule) =>
-        !rule.IsAlert && rule.Labels.Contains(new("condition", ConditionKind.VoterMismatch.Name));
-
     /// <summary>Selects the rules that are evaluated once, on the exporter's own series.</summary>
     public static AlertRules SelectExporterRules(AlertRules rules) =>
-        rules.Where(rule => IsSent(rule) && IsExporterRule(rule, rules.All));
+        rules.Where(rule => !rule.NeedsPrometheus && IsExporterRule(rule, rules.All));
 
     /// <summary>Whether the name belongs to a built-in alert that the exporter evaluates itself.</summary>
     public static bool IsShippedAlert(string name) =>
-        LoadShipped().All.Any(rule => rule.IsAlert && rule.Name == name && IsSent(rule));
+        LoadShipped().All.Any(rule => rule.IsAlert && rule.Name == name && !rule.NeedsPrometheus);
 
     public static bool IsWatchdog(Rule rule) => rule.Name == Watchdog;
-
-    private static bool IsSent(Rule rule) => !rule.Traits.NeedsPrometheus;
 
     /// <summary>Whether the rule is about the exporter: its first metric, followed through recording rules, is one of
     /// the exporter's own. Later metrics do not count, because rules about a cluster may read those too.</summary>
@@ -107,7 +113,6 @@ internal static class BuiltInRules
     /// <param name="missing">Metrics to ignore because the exporter does not have them at all.</param>
     public static bool MixesSeries(Rule rule, IReadOnlyCollection<Rule> all, ImmutableArray<string> missing) =>
         IsExporterRule(rule, all)
-        && !rule.Traits.IsAboutExporter
         && !rule
             .Metrics.Except(missing)
             .All(metric =>

@@ -1,7 +1,6 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules.Editing;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Metrics.Classic;
 using ClustermgrExporter.Metrics.Exposition;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.RuleEngine;
@@ -16,7 +15,7 @@ internal static partial class CustomRules
     /// Prometheus, so the exporter ignores matchers on them.</summary>
     public const string SelectorComment = "# The series are selected by these labels: ";
 
-    /// <summary>The compact rules copy the first of these labels to the second.</summary>
+    /// <summary>The rules copy the first of these labels to the second.</summary>
     public static readonly ImmutableArray<string> ClusterLabels = ["cluster", "cubefs_cluster"];
 
     private static readonly ImmutableArray<string> TargetLabels = ["job", "instance"];
@@ -32,9 +31,13 @@ internal static partial class CustomRules
         var ofFile = new ConfigProblems(config.Rules?.Path ?? loaded.File ?? "");
         var rules = Load(config, ofFile, ofBlock);
         WarnAboutSeverities(rules, config, ofFile);
-        if (config.Rules is not null)
+        if (config.Rules is not null && !ofFile.HasErrors && !(rules.Version >= BuiltInRules.LoadShipped().Version))
         {
-            WarnAboutGaps(rules, rules.Profile.GetPrintCommand(loaded.File, config.Rules.Path), ofFile);
+            ofFile.Warning(
+                0,
+                "is older than this exporter, or cut off: alerts are missing, or cannot fire; print it again with: "
+                    + RulesFile.GetPrintCommand(loaded.File, config.Rules.Path)
+            );
         }
         ConfigResult[] results = [loaded, ofBlock.ToResult(config), ofFile.ToResult(config)];
         return loaded with
@@ -50,13 +53,19 @@ internal static partial class CustomRules
     /// <summary>Applies the block rules. A rules file takes the place of Prometheus' side of it.</summary>
     public static AlertRules Load(ExporterConfig config, ConfigProblems ofFile, ConfigProblems ofBlock)
     {
-        var settings = config.RuleSettings;
+        if (
+            config.Rules is { } file
+            && ClassicRules.Recognize(RuleTexts.ListAlerts(file.Text).ConvertAll(alert => alert.Name))
+        )
+        {
+            ofFile.Error(0, $"has the classic rules, which are gone; {ClassicRules.UpgradeStep}");
+            return new([]);
+        }
         var editor = new RuleEditor(
-            settings.Profile,
             (change, text) => ofBlock.Error(change.Line, text),
             (change, text) => ofBlock.Warning(change.Line, text)
         );
-        foreach (var change in settings.Changes)
+        foreach (var change in config.RuleSettings.Changes)
         {
             if (config.Rules is not null && !editor.IsForExporter(change))
             {
@@ -64,25 +73,11 @@ internal static partial class CustomRules
             }
             editor.Apply(change);
         }
-        var rules = Parse(
-            config.Rules?.Text ?? $"{editor.Rules}",
-            ofFile,
-            settings.Profile == RuleProfile.Compact ? editor.ParseTickets() : null
-        );
-        if (
-            settings.Profile == RuleProfile.Compact
-            && config.Rules is not null
-            && rules.All.Any(ClassicPages.IsOwnAlert)
-        )
-        {
-            ofFile.Error(0, "has the classic rules, but the profile is compact; remove rules_file");
-        }
-        return rules;
+        return Parse(config.Rules?.Text ?? $"{editor.Rules}", ofFile, editor.ParseTickets());
     }
 
     /// <summary>Parses a rules file. Rules that the exporter cannot evaluate are skipped with a warning.</summary>
-    /// <param name="profileTickets">The rules that decide the tickets, if rules.profile is compact.</param>
-    public static AlertRules Parse(string text, ConfigProblems problems, AlertRules? profileTickets = null)
+    private static AlertRules Parse(string text, ConfigProblems problems, AlertRules tickets)
     {
         var read = new List<(YamlNode Node, Rule Rule)>();
         var skipped = new SortedDictionary<int, (string Name, string Reason)>();
@@ -109,12 +104,12 @@ internal static partial class CustomRules
                 skipped[node.Line] = (name, e.Message);
             }
         }
-        var tickets = read.Find(entry => entry.Rule.Name == Ticket.AlertName).Rule;
-        if (tickets?.For + tickets?.KeepFiringFor > TimeSpan.Zero)
+        var delivery = read.Find(entry => entry.Rule.Name == Ticket.AlertName).Rule;
+        if (delivery?.For + delivery?.KeepFiringFor > TimeSpan.Zero)
         {
             problems.Warning(0, "only Prometheus obeys the durations of ClustermgrTicket; move them to rules.set");
         }
-        read.RemoveAll(entry => CompactRules.NotEvaluated.Contains(entry.Rule.Name));
+        read.RemoveAll(entry => TicketRules.NotEvaluated.Contains(entry.Rule.Name));
         var shipped = FindShipped(read.ConvertAll(entry => entry.Rule), skipped.Values.Select(entry => entry.Name));
         var empty = SkipUnknown(read, skipped, shipped);
         foreach (var (line, (name, reason)) in skipped)
@@ -134,30 +129,12 @@ internal static partial class CustomRules
             problems.Warning(
                 0,
                 $"this exporter has no series {string.Join(", ", empty)}, and treats it as empty; if the rules "
-                    + $"are newer than the exporter, install those that it prints: {RuleProfile.PrintCommand}"
+                    + $"are of another version, install those that it prints: {RulesFile.PrintCommand}"
             );
         }
 
-        var own = read.ConvertAll(entry => entry.Rule);
-        List<Rule> added = tickets is null
-            ? []
-            :
-            [
-                .. CompactRules.SelectTickets(
-                    profileTickets ?? CompactRules.ParseTickets(CompactRules.ReadTickets()),
-                    own,
-                    tickets.Severity
-                ),
-            ];
-        var rules = new AlertRules([.. own, .. added])
+        var rules = TicketRules.Combine(read.ConvertAll(entry => entry.Rule), delivery, tickets) with
         {
-            Profile =
-                profileTickets is not null ? RuleProfile.Compact
-                : tickets is not null ? RuleProfile.CompactFile
-                : RuleProfile.Classic,
-            Tickets = profileTickets is null
-                ? TicketDelivery.None
-                : new(tickets?.Labels ?? [], [.. added.Select(rule => rule.Name)]),
             Skipped = skipped.Count,
             Failure = skipped
                 .Values.Where(entry => shipped.Contains(entry.Name))
@@ -173,7 +150,7 @@ internal static partial class CustomRules
         {
             problems.Error(
                 0,
-                $"holds none of this program's alerts; print them with {RuleProfile.PrintCommand}, and add yours"
+                $"holds none of this program's alerts; print them with {RulesFile.PrintCommand}, and add yours"
             );
         }
         return rules;
@@ -234,12 +211,11 @@ internal static partial class CustomRules
             var known = read.Where(entry => !entry.Rule.IsAlert)
                 .Select(entry => entry.Rule.Name)
                 .Concat(series)
-                .Concat(CompactRules.NotEvaluated)
-                .Append(ClassicPages.Vote)
+                .Concat(TicketRules.NotEvaluated)
                 .Except(skippedNames)
                 .ToHashSet();
             var all = read.ConvertAll(entry => entry.Rule);
-            foreach (var (node, rule) in read.Where(entry => !entry.Rule.Traits.NeedsPrometheus))
+            foreach (var (node, rule) in read.Where(entry => !entry.Rule.NeedsPrometheus))
             {
                 var missing = rule.Metrics.RemoveAll(known.Contains);
                 var isShipped =
@@ -277,23 +253,6 @@ internal static partial class CustomRules
                 $"alerts with the severity {string.Join(", ", other)} count as tickets; "
                     + "if it should page, add it to page_severities"
             );
-        }
-    }
-
-    /// <summary>Warns about a truncated or outdated rules file.</summary>
-    private static void WarnAboutGaps(AlertRules rules, string printCommand, ConfigProblems problems)
-    {
-        var fix = $"print it again with: {printCommand}";
-        if (rules.Profile == RuleProfile.Classic && !rules.All.Any(BuiltInRules.IsWatchdog))
-        {
-            problems.Warning(
-                0,
-                $"ends without ClustermgrWatchdog, the last rule: if it was truncated, alerts are missing; {fix}"
-            );
-        }
-        else if (!(rules.Version >= BuiltInRules.LoadShipped().Version))
-        {
-            problems.Warning(0, $"is older than this exporter: alerts are missing, or cannot fire; {fix}");
         }
     }
 

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Client;
 using ClustermgrExporter.RuleEngine;
-using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Alerting.Rules;
 
@@ -15,7 +14,14 @@ internal static class RuleNames
                 ? rule.Name[BuiltInRules.Prefix.Length..]
                 : rule.Name;
 
-        public AlertTraits Traits => AlertTraits.Of(rule.Name == rule.ShortName ? "" : rule.ShortName);
+        /// <summary>Whether only Prometheus can raise the alert, because it is about the scraped exporters.</summary>
+        public bool NeedsPrometheus =>
+            rule.Name
+                is "ClustermgrExporterAbsent"
+                    or "ClustermgrExporterOutdated"
+                    or "ClustermgrShardMismatch"
+                    or "ClustermgrLabelClash"
+                    or "ClustermgrNameClash";
 
         public ConditionKind? Kind => ConditionKind.Find(LabelNames.ToSnakeCase(rule.ShortName));
     }

@@ -34,8 +34,7 @@ internal sealed class RuleSelection
             return this;
         }
         var next = new RuleSelection(config);
-        var isSameProfile = All.Profile.Shipped == next.All.Profile.Shipped;
-        return config.Rules is not null && HasWatchdog && !next.HasWatchdog && isSameProfile
+        return config.Rules is not null && HasWatchdog && !next.HasWatchdog
             ? throw new InvalidDataException(
                 $"{config.Rules?.Path} ends without ClustermgrWatchdog, the last rule, "
                     + "and may be truncated; restart the "

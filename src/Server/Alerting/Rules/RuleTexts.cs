@@ -14,12 +14,10 @@ internal static class RuleTexts
 
     private const string SignatureOfFlags = "# Generated with the flags of a command. SHA-256 of the lines above: ";
 
-    public static string ReadRules(this RuleProfile profile) => EmbeddedFile.Read(profile.File);
-
     /// <summary>Returns the rules that Prometheus needs for a validated configuration.</summary>
     public static string GetConfigured(ExporterConfig config)
     {
-        var editor = new RuleEditor(config.RuleSettings.Profile, (_, _) => { }, (_, _) => { });
+        var editor = new RuleEditor((_, _) => { }, (_, _) => { });
         foreach (var change in config.RuleSettings.Changes)
         {
             editor.Apply(change);
@@ -42,14 +40,6 @@ internal static class RuleTexts
             select (found.Rule.Get("alert").Text, severity?.Text ?? ""),
         ];
 
-    /// <summary>Works on the words of the text, so that it also recognizes a damaged file.</summary>
-    public static RuleProfile? FindProfile(string text) =>
-        RuleProfile.Recognize([
-            .. Regex
-                .Matches(text.ReplaceLineEndings("\n"), """(?m)^[^#\n]*\balert"?: *["']?(\w+)""")
-                .Select(alert => alert.Groups[1].Value),
-        ]);
-
     /// <summary>Marks rules that follow from the configuration alone, so that no copy of them needs to be kept.
     /// </summary>
     public static string Sign(string text) => IsGenerated(text) ? text : $"{text}{Signature}{GetDigest(text)}\n";
@@ -65,7 +55,7 @@ internal static class RuleTexts
     public static bool IsGenerated(string text)
     {
         text = Normalize(text);
-        return text == FindProfile(text)?.ReadRules()
+        return text == BuiltInRules.Read()
             || EmbeddedFile.Read("released-rules.txt").Contains(GetDigest(text), StringComparison.Ordinal)
             || HasSignature(text, Signature);
     }

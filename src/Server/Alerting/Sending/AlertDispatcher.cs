@@ -52,7 +52,7 @@ internal sealed class AlertDispatcher
             }
             alert.WasSent |= sends;
             yield return sends
-                ? gate?.Restrict(alert, message, cluster.Rules) ?? message
+                ? gate?.Restrict(alert, message) ?? message
                 : message with
                 {
                     Sending = IsTakenOver(alert, at.MonotonicSeconds) ? SendPolicy.Never : SendPolicy.WhileOpen,

@@ -93,10 +93,10 @@ internal sealed class SidecarGate
         ];
     }
 
-    /// <summary>Only the compact rules about the sidecar's own cluster are restricted.</summary>
-    public AlertMessage Restrict(ActiveAlert alert, AlertMessage message, AlertRules rules)
+    /// <summary>Only the alerts about the sidecar's own cluster are restricted.</summary>
+    public AlertMessage Restrict(ActiveAlert alert, AlertMessage message)
     {
-        if (alert.Labels["cluster"] != Snapshot.Cluster || rules.Profile.Shipped != RuleProfile.Compact)
+        if (alert.Labels["cluster"] != Snapshot.Cluster)
         {
             return message;
         }

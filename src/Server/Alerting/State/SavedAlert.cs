@@ -45,6 +45,11 @@ internal sealed record SavedAlert(
             return null;
         }
         var labels = owner.InternLabels([.. Labels]);
+        if (owner.Rules.Tickets.Rules.Contains(name))
+        {
+            // A ticket can be pending for days, so it keeps its age if the severity of tickets has changed.
+            labels = labels.With("severity", rule.Severity);
+        }
         if (hasExpired || State == AlertState.Pending)
         {
             return new(rule, labels, ToMonotonic(ActiveAt + outage)) { Value = Value, Restored = true };

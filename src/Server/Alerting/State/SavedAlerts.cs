@@ -103,9 +103,6 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
                     group.Select(alert => alert.Restore(owner, now, wall, GetOutage(wall))).OfType<ActiveAlert>()
                 );
 
-                // Without this series, the rules take the exporter for an old one, and raise a second Outage.
-                owner.Store.Add("clustermgr_command_info", owner.InternLabels([new("cluster", group.Key)]), sample, 1);
-
                 // Evaluate once to write the restored alerts to the ALERTS series, which some rules read.
                 owner.Evaluate(owner.CreateInstant(sample, wall), isComplete: false);
             }
@@ -114,12 +111,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
 
     /// <summary>Returns the cluster of a saved alert, or an empty string for an alert about the exporter.</summary>
     private static string GetCluster(SavedAlert alert) =>
-        alert.Labels.GetValueOrDefault("cluster", "") is var cluster and not Alert.AllClusters
-        && !BuiltInRules
-            .LoadShipped()
-            .All.Any(rule => rule.Name == alert.Labels.GetValueOrDefault("alertname") && rule.Traits.IsAboutExporter)
-            ? cluster
-            : "";
+        alert.Labels.GetValueOrDefault("cluster", "") is var cluster and not Alert.AllClusters ? cluster : "";
 
     private static string? FindCluster(Dictionary<string, string> labels) =>
         CustomRules.ClusterLabels.Where(labels.ContainsKey).Select(name => labels[name]).FirstOrDefault();

@@ -60,21 +60,6 @@ internal static class SavedInput
     }
 
     /// <summary>Returns the rules of the pending and firing alerts, and the recording rules that they read.</summary>
-    private static HashSet<Rule> FindRulesOfActiveAlerts(ClusterRuleEvaluator evaluator)
-    {
-        HashSet<Rule> rules = [];
-        foreach (
-            var (rule, condition) in evaluator
-                .Active.Select(alert => (alert.Rule, alert.Labels["condition"]))
-                .Distinct()
-        )
-        {
-            rules.UnionWith(evaluator.Rules.GetChain(rule, record => !IsForOtherCondition(record, condition)));
-        }
-        return rules;
-    }
-
-    /// <summary>Several rules record the same metric, each for one condition.</summary>
-    private static bool IsForOtherCondition(Rule record, string condition) =>
-        condition.Length > 0 && record.Labels.Any(label => label.Key == "condition" && label.Value != condition);
+    private static HashSet<Rule> FindRulesOfActiveAlerts(ClusterRuleEvaluator evaluator) =>
+        [.. evaluator.Active.Select(alert => alert.Rule).Distinct().SelectMany(evaluator.Rules.GetChain)];
 }

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis;
-using ClustermgrExporter.Metrics.Classic;
 using ClustermgrExporter.Metrics.Families;
 
 namespace ClustermgrExporter.Metrics.Exposition;
@@ -27,7 +26,6 @@ internal static class Catalogue
         .. CanaryFamilies.All,
         .. AccessFamilies.All,
         .. ConditionFamilies.All,
-        .. ClassicFamilies.All,
         .. PageFamilies.All,
     ];
 

@@ -42,7 +42,7 @@ internal static class PageFamilies
                             text.Title,
                             text.Advice,
                             (page.State == PageState.Firing ? page.Remediation : [])
-                                .Select(step => CommandText.GetArguments(step, analysis.Services))
+                                .Select(CommandText.GetArguments)
                                 .OfType<string>()
                                 .FirstOrDefault("status"),
                         ]

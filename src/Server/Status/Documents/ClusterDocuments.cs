@@ -146,7 +146,7 @@ internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analys
             LabelNames.ToLabel(remedy.Action),
             remedy.Targets,
             remedy.ToString(),
-            CommandText.GetCommand(remedy, analysis.Services)
+            CommandText.GetCommand(remedy, analysis.Snapshot)
         ));
 
     public string Never => $"{incident.Never}";

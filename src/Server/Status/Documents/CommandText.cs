@@ -28,53 +28,40 @@ internal static partial class CommandText
     }
 
     /// <summary>Returns the command that performs a remediation step, or an empty string if there is none.</summary>
-    public static string GetCommand(RemediationStep remedy, HostAnalysis analysis)
+    public static string GetCommand(RemediationStep remedy, ClusterSnapshot snapshot)
     {
-        var snapshot = analysis.Snapshot;
         var cluster =
             snapshot.Settings.CommandFlags.Length > 0
                 ? snapshot.Settings.CommandFlags
                 : $"--cluster={ShellText.Quote(snapshot.Cluster)}";
-        return GetArguments(remedy, analysis) is { } subcommand
-            ? AddInvocation($"{Program} {subcommand} {cluster}")
-            : "";
+        return GetArguments(remedy) is { } subcommand ? AddInvocation($"{Program} {subcommand} {cluster}") : "";
     }
 
     /// <summary>Returns the subcommand and arguments for a remediation step, or null if there is no command.
     /// Irreversible actions get --dry-run.</summary>
-    /// <param name="idc">The IDC in which to prefer a target host; empty for no preference.</param>
-    public static string? GetArguments(RemediationStep remedy, HostAnalysis analysis, string idc = "")
-    {
-        return remedy.Action switch
+    public static string? GetArguments(RemediationStep remedy) =>
+        remedy.Action switch
         {
             RemediationAction.EnableSwitch => $"task enable {remedy.Targets[0]}",
             RemediationAction.DisableSwitch => $"task disable {remedy.Targets[0]}",
             RemediationAction.OpenDisks => $"disk readonly off {remedy.Targets[0]}",
             RemediationAction.FollowRepair => $"disk show {remedy.Targets[0]} --watch",
-            RemediationAction.GiveUpHost =>
-                $"disk broken --host={ShellText.Quote(remedy.Targets.FirstOrDefault(IsInIdc, remedy.Targets[0]))} "
-                    + "--dry-run",
+            RemediationAction.GiveUpHost => $"disk broken --host={ShellText.Quote(remedy.Targets[0])} --dry-run",
             RemediationAction.GiveUpDisk => $"disk broken {remedy.Targets[0]} --dry-run",
             RemediationAction.CloseDisk => $"disk readonly on {remedy.Targets[0]}",
             RemediationAction.DropDisk => $"disk drop {remedy.Targets[0]} --dry-run",
             RemediationAction.WatchDisk => "disk list --state=hung",
-            RemediationAction.CheckVolumes => "runbook NoAllocatableVolumes",
-            RemediationAction.FindCause => "runbook ClientsCannotWrite",
+            RemediationAction.CheckVolumes => "runbook OutOfSpace",
+            RemediationAction.FindCause => "runbook AllClientsFail",
             _ => null,
         };
-
-        bool IsInIdc(string host) =>
-            analysis
-                .Hosts.GetUnavailable(ServiceRecord.Blobnode)
-                .Any(blobnode => blobnode.Idc == idc && blobnode.Name == host);
-    }
 
     /// <summary>Whether the alert's command fixes the problem and is not already among the remediation steps.</summary>
     public static bool HasOwnFix(Alert alert, ClusterStatus status) =>
         alert.HasFix
         && !status
             .Incidents.SelectMany(incident => incident.Remediation)
-            .Any(remedy => GetCommand(remedy, status.Analysis.Services) == GetNextStep(alert, status.Snapshot));
+            .Any(remedy => GetCommand(remedy, status.Analysis.Snapshot) == GetNextStep(alert, status.Snapshot));
 
     /// <summary>Replaces the program name at the start of each line with the way to invoke it, such as kubectl
     /// exec.</summary>

@@ -106,7 +106,7 @@ internal static class StatusDocument
             foreach (var (index, step) in incident.Instructions.Index())
             {
                 rows.Add((index == 0 ? "do now" : "then", step.ToString()));
-                if (CommandText.GetCommand(step, analysis.Services) is { Length: > 0 } command)
+                if (CommandText.GetCommand(step, analysis.Snapshot) is { Length: > 0 } command)
                 {
                     rows.Add(("", command));
                 }

@@ -7,7 +7,7 @@ using Clustermgr.Configuration;
 namespace ClustermgrExporter.Status.Verdicts;
 
 /// <summary>A pending or firing alert of a cluster, with its rendered texts.</summary>
-/// <param name="Name">The alert name without the prefix "Clustermgr", such as NoLeader.</param>
+/// <param name="Name">The alert name without the prefix "Clustermgr", such as QuorumDown.</param>
 /// <param name="Subject">The affected member, peer, disk, IDC or switch; empty for the whole cluster.</param>
 /// <param name="Sentence">A one-line description of the problem, with the current values.</param>
 internal sealed record Alert(string Name, Severity Severity, string Subject, string Sentence)
@@ -25,7 +25,7 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>The raw value of the severity label, such as page or critical, which Alertmanager routes by.</summary>
+    /// <summary>The raw value of the severity label, such as critical, which Alertmanager routes by.</summary>
     public string SeverityLabel { get; init; } = "";
 
     /// <summary>The name of the affected member; empty if the alert is not about a member.</summary>
@@ -36,9 +36,7 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     /// <summary>The CLI command that the rule suggests as the next step; empty if the rule suggests none.</summary>
     public string Command { get; init; } = "";
 
-    public AlertTraits Traits => AlertTraits.Of(Name);
-
-    /// <summary>The labels that Alertmanager gets. They differ for a ticket of the compact profile.</summary>
+    /// <summary>The labels that Alertmanager gets. They differ for a ticket about a cluster.</summary>
     public ImmutableSortedDictionary<string, string> SentLabels
     {
         get => field ?? Labels;
@@ -66,7 +64,8 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
             : null;
 
     /// <summary>Deletions may have been stopped on purpose, so their command only lists the switches.</summary>
-    public bool HasFix => Command.Length > 0 && Traits.CommandFixes && GetLabel("task") != "blob_delete";
+    public bool HasFix =>
+        Command.Length > 0 && Name is "TaskSwitchOff" or "TaskSwitchUnexpected" && GetLabel("task") != "blob_delete";
 
     /// <summary>The title of the incident that the sentence describes; null if the rule has its own text.</summary>
     public string? IncidentTitle { get; init; }

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Client;
-using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Status.Verdicts;
 
@@ -15,8 +14,6 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
     /// pending.</summary>
     public bool IsOneOffCheck { get; init; }
 
-    public RuleProfile Profile { get; init; } = RuleProfile.Classic;
-
     /// <summary>An alert without a subject for each page whose delay runs in the analysis, not in its rule.</summary>
     public ImmutableArray<Alert> PagesWithoutFor { get; init; } = [];
 
@@ -24,7 +21,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
     public ImmutableArray<Alert> Outranked { get; init; } = [];
 
     /// <summary>Whether a page of the analysis wakes somebody. False if the site has dropped or demoted it.</summary>
-    public bool Delivers(Page page) => Profile != RuleProfile.Compact || FindRule(page) is not null;
+    public bool Delivers(Page page) => FindRule(page) is not null;
 
     /// <summary>Returns the list that all views show: these alerts, and the pages that wait for their delay.</summary>
     public ImmutableArray<Alert> Link(ClusterAnalysis analysis) =>

@@ -26,7 +26,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return new(VerdictKind.Unknown, worst ?? UiMessages.Undetermined(reason));
         }
-        var isUrgent = status.Evaluated?.Profile == RuleProfile.Compact && status.Incidents is [{ IsUrgent: true }, ..];
+        var isUrgent = status.Incidents is [{ IsUrgent: true }, ..];
         if (alerts.IsEmpty && !isUrgent && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
         {
             // A pending alert is a finding, also for the exit code of status, however long it still waits.

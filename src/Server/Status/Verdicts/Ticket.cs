@@ -1,12 +1,10 @@
-using Clustermgr.Configuration;
-
 namespace ClustermgrExporter.Status.Verdicts;
 
-/// <summary>A ticket as it is exported for the compact rules.</summary>
+/// <summary>A ticket as it is exported for Prometheus.</summary>
 /// <param name="TakenAt">When the alert's texts were taken.</param>
 internal sealed record Ticket(Alert Alert, DateTimeOffset TakenAt)
 {
-    /// <summary>The one alert as which the compact rules deliver all tickets.</summary>
+    /// <summary>The one alert as which all tickets are delivered.</summary>
     public const string AlertName = "ClustermgrTicket";
 
     /// <summary>Some texts change at every evaluation, and each change starts a new series.</summary>
@@ -22,11 +20,7 @@ internal sealed record Ticket(Alert Alert, DateTimeOffset TakenAt)
         return
         [
             .. alerts
-                .Alerts.Where(alert =>
-                    alerts.Profile == RuleProfile.Compact
-                        ? alert.SentLabels.ContainsKey("ticket")
-                        : alert.Traits.IsDeliveredAsTicket(alert.Severity)
-                )
+                .Alerts.Where(alert => alert.SentLabels.ContainsKey("ticket"))
                 .DistinctBy(alert => (alert.Name, alert.Subject))
                 .Select(alert => fresh[(alert.Name, alert.Key)].FirstOrDefault() ?? new(alert, now)),
         ];

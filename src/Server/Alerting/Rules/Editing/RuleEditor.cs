@@ -1,56 +1,41 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Alerting.Rules.Editing;
 
 /// <summary>Applies set and drop to the built-in rules, for the configuration and for the command rules.</summary>
-internal sealed partial class RuleEditor(
-    RuleProfile profile,
-    Action<RuleChange, string> fail,
-    Action<RuleChange, string> warn
-)
+internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action<RuleChange, string> warn)
 {
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(30);
 
-    /// <summary>With the compact profile, the exporter decides the tickets by these rules.</summary>
-    private readonly RuleFile _tickets = RuleFile.Parse(CompactRules.ReadTickets());
+    /// <summary>The exporter decides the tickets by these rules.</summary>
+    private readonly RuleFile _tickets = RuleFile.Parse(TicketRules.Read());
 
     private readonly HashSet<string> _dropped = [];
 
     /// <summary>The durations that the configuration sets for the alert Ticket, by their key.</summary>
     private readonly Dictionary<string, TimeSpan> _addedToTickets = [];
 
-    /// <summary>Whether the compact rules get the alert that always fires.</summary>
+    /// <summary>Whether the rules get the alert that always fires.</summary>
     public bool AddsWatchdog { get; init; }
 
     /// <summary>The rules for Prometheus.</summary>
     public RuleFile Rules =>
-        field ??=
-            profile == RuleProfile.Compact
-                ? RuleFile.Parse(
-                    RuleProfile.Compact.ReadRules() + (AddsWatchdog ? $"\n{_tickets.Get("Watchdog").Text}" : "")
-                )
-                : RuleFile.Parse(RuleProfile.Classic.ReadRules());
+        field ??= RuleFile.Parse(BuiltInRules.Read() + (AddsWatchdog ? $"\n{EmbeddedFile.Read("watchdog.yaml")}" : ""));
 
     public static bool IsSeverity(string text) => SeverityText().IsMatch(text);
 
     /// <summary>Whether the name is that of a ticket which Prometheus only delivers.</summary>
-    private bool IsTicket(string name) =>
-        profile == RuleProfile.Compact
-        && _tickets.Find(name) is { } alert
-        && AlertTraits.Of(alert) is { NeedsPrometheus: false, IsAboutExporter: false } traits
-        && traits.IsDeliveredAsTicket(
-            _tickets.Get(alert).Severity == RuleProfile.Classic.PageSeverity ? Severity.Page : Severity.Ticket
-        );
+    private bool IsTicket(string name) => _tickets.Find(name) is not null;
 
     /// <summary>Whether the change leaves the rules of Prometheus as they are.</summary>
     public bool IsForExporter(RuleChange change) => IsTicket(change.Alert) || DelaysAllTickets(change);
 
     public AlertRules ParseTickets() =>
         new(
-            from rule in CompactRules.ParseTickets($"{_tickets}").All
-            where !rule.IsAlert || IsTicket(rule.Name)
+            from rule in TicketRules.Parse($"{_tickets}").All
             select rule with
             {
                 For = rule.For + _addedToTickets.GetValueOrDefault("for"),
@@ -67,7 +52,7 @@ internal sealed partial class RuleEditor(
         var file = IsTicket(change.Alert) ? _tickets : Rules;
         if (file.Find(change.Alert) is not { } alert)
         {
-            var known = Rules.Alerts.Concat(_tickets.Alerts.Where(IsTicket));
+            var known = Rules.Alerts.Concat(_tickets.Alerts);
             var hint = WordSuggestion.Hint(change.Alert, known, "the runbooks list them all");
             fail(change, $"{change.Origin.Split(' ')[0]}: there is no alert {Quoted.From(change.Alert)}{hint}");
             return;
@@ -110,7 +95,7 @@ internal sealed partial class RuleEditor(
         {
             return "it must be a duration from 0s to 30d, such as 15m";
         }
-        if (change.Key == "for" && profile == RuleProfile.Compact && Enum.TryParse<PageKind>(alert, out _))
+        if (change.Key == "for" && Enum.TryParse<PageKind>(alert, out _))
         {
             return "the exporter decides when this pages; set paging.delays in its configuration";
         }
@@ -146,13 +131,13 @@ internal sealed partial class RuleEditor(
         }
         if (!IsSeverity(severity))
         {
-            return $"that is not a severity; write {alert}.severity=ticket";
+            return $"that is not a severity; write {alert}.severity=warning";
         }
         file.Change(alert, block => block.WithSeverity(severity));
         return null;
     }
 
-    private string? SetThreshold(RuleFile file, string alert, RuleChange change)
+    private static string? SetThreshold(RuleFile file, string alert, RuleChange change)
     {
         var (key, value) = (change.Key!, change.Value);
         var thresholds = RuleThresholds.All.Where(threshold => threshold.Alert == alert).ToList();
@@ -165,11 +150,7 @@ internal sealed partial class RuleEditor(
         {
             return error;
         }
-        if (file.Get(alert).WithThreshold(threshold, number) is not { } changed)
-        {
-            return "only the compact rules have this threshold; choose that profile";
-        }
-        file.Change(alert, _ => changed);
+        file.Change(alert, block => block.WithThreshold(threshold, number));
         return null;
     }
 

@@ -36,11 +36,7 @@ internal sealed partial class RuleFile(ImmutableList<RuleBlock> blocks)
             if (_blocks.Find(block => block.Text.Contains(alias, StringComparison.Ordinal)) is { } next)
             {
                 var at = next.Text.IndexOf(alias, StringComparison.Ordinal);
-                // Under a YAML merge key (<<), the mapping must be indented one level deeper.
-                var value = next.Text[..at].EndsWith("<<", StringComparison.Ordinal)
-                    ? definition.Replace("\n ", "\n   ", StringComparison.Ordinal)
-                    : definition;
-                var text = next.Text[..at] + value + next.Text[(at + alias.Length)..];
+                var text = next.Text[..at] + definition + next.Text[(at + alias.Length)..];
                 _blocks = _blocks.Replace(next, next with { Text = text });
             }
         }
@@ -96,13 +92,6 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
             Text = SeverityLabel().Replace(Text, label => $"{label.Groups["before"]}{severity}"),
         };
 
-    /// <summary>Renames the severity "page" in the label matchers of the rule's expression.</summary>
-    public RuleBlock WithPageSeverity(string severity) =>
-        this with
-        {
-            Text = Text.Replace("severity=~\"page|", $"severity=~\"{severity}|", StringComparison.Ordinal),
-        };
-
     /// <param name="url">{alert} is replaced with the lower-case alert name; without it, the name is appended as a
     /// fragment.</param>
     public RuleBlock WithRunbook(string url) =>
@@ -129,13 +118,11 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
                 .Replace(Text, link => $"{link.Groups["before"]}{url.TrimEnd('/')}{link.Groups["path"]}'"),
         };
 
-    /// <summary>Replaces a threshold in the expression. Returns null unless the threshold occurs exactly
-    /// once.</summary>
-    public RuleBlock? WithThreshold(RuleThreshold threshold, string value)
-    {
-        var number = $"[0-9.]+(?= # threshold: {threshold.Name}\n)";
-        return Regex.Count(Text, number) == 1 ? this with { Text = Regex.Replace(Text, number, value) } : null;
-    }
+    public RuleBlock WithThreshold(RuleThreshold threshold, string value) =>
+        this with
+        {
+            Text = Regex.Replace(Text, $"[0-9.]+(?= # threshold: {threshold.Name}\n)", value),
+        };
 
     public RuleBlock WithSelector(SelectorText selector)
     {

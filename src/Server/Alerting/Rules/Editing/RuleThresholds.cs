@@ -6,9 +6,6 @@ internal static class RuleThresholds
 {
     public static readonly ImmutableArray<RuleThreshold> All =
     [
-        new("LeaderFlapping", "share", 0.05, 0.9, "share of ten minutes"),
-        new("BrokenInTwoIdcs", "idcs", 2, 10, "IDCs", Whole: true),
-        new("ExpiredSurge", "share", 0.01, 1, "share of the disks of an IDC"),
         new("WritableSpaceCritical", "share", 0.001, 0.5, "share of the space"),
         new("WritableSpaceCritical", "days", 0.1, 30, "days until it is full"),
         new("RepairStalled", "seconds", 60, 604_800, "seconds without a unit moved"),
@@ -22,6 +19,6 @@ internal static class RuleThresholds
         new("CertificateExpires", "days", 0.1, 365, "days until it expires"),
         new("ExporterCertificateExpires", "days", 0.1, 365, "days until it expires"),
         new("StaleData", "seconds", 60, 86400, "seconds"),
-        new("ExporterAbsent", "clusters", 3, 100_000, "clusters, compact rules", Whole: true),
+        new("ExporterAbsent", "clusters", 3, 100_000, "clusters", Whole: true),
     ];
 }

@@ -1,6 +1,6 @@
-## The source of ../clustermgr-compact.rules.yaml. After a change, run tests/regenerate.sh.
-## These rules only deliver tickets. The exporter decides them by shared.yaml, scheduler-down.yaml and tickets.yaml.
-# The compact alert rules for CubeFS blobstore clustermgr, for Prometheus 2.42 or later, and vmalert.
+## The source of ../clustermgr.rules.yaml. After a change, run tests/regenerate.sh.
+## These rules only deliver tickets. The exporter decides them by tickets.yaml.
+# The alert rules for CubeFS blobstore clustermgr, for Prometheus 2.42 or later, and vmalert.
 # See docs/alerting.md.
 #
 # The exporter decides who is woken, and when: change delays under `paging` in its configuration. These rules only
