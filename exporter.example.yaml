@@ -1,9 +1,4 @@
 # Most sites need only these lines. "clustermgr-exporter init ADDRESS" writes them.
-rules:
-  profile: compact
-  # Changes to pages and tickets. "clustermgr-exporter rules --config.file=FILE" prints the rules for Prometheus.
-#  set: { MemberDown: { for: 15m } }
-#  drop: [TaskSwitchOff]
 clusters:
 - name: prod-z0    # the label cluster of every series and alert
   members: [http://10.0.0.1:9998, http://10.0.0.2:9998, http://10.0.0.3:9998]
@@ -157,6 +152,11 @@ clusters:
 #  heartbeat_proxy_auth: { username: exporter, password_file: secrets/proxy }
 #  # Same syntax as in Prometheus; copy the alert_relabel_configs of your Prometheus.
 #  alert_relabel_configs: [{ regex: replica, action: labeldrop }]
+
+# Changes to pages and tickets. "clustermgr-exporter rules --config.file=FILE" prints the rules for Prometheus.
+#rules:
+#  set: { MemberDown: { for: 15m } }
+#  drop: [TaskSwitchOff]
 
 # Your Prometheus rule file, if it has changes that the block rules cannot express. The status page and the alerts that
 # the exporter sends then follow that file.
