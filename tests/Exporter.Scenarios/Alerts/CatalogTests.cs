@@ -2,42 +2,33 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Scenarios.Alerts;
 
-/// <summary>Checks that each condition has its alert rule and runbook. A failure message names what to
+/// <summary>Checks that each condition has its ticket or page. A failure message names what to
 /// add.</summary>
 public sealed partial class CatalogTests
 {
-    public static TheoryData<string> Kinds =>
-        [.. ConditionKind.All.Where(kind => kind.HasAlert).Select(kind => kind.Name)];
+    /// <summary>The conditions that trigger a page of another name, or supply its words.</summary>
+    private static readonly ConditionKind[] PartsOfPages =
+    [
+        ConditionKind.ClientsCannotRead,
+        ConditionKind.RepairLacksHost,
+    ];
 
+    public static TheoryData<string> Kinds =>
+        [
+            .. from kind in ConditionKind.All.Except(PartsOfPages)
+            where kind is { HasAlert: true, Role: not ConditionRole.Auxiliary }
+            select kind.Name,
+        ];
+
+    /// <summary>RunbookTests checks that each alert has its runbook.</summary>
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void AConditionHasItsRuleAndRunbook(string name)
-    {
-        var kind = ConditionKind.Find(name)!;
-        var rules = AlertFiles.Text(AlertFiles.Rules);
-        var released = AlertFiles.Text("tests/Exporter.Tests/Released/rules-inputs.txt").Split('\n');
-        var alerts = AlertFiles.Alerts.Where(alert => IsAbout(alert, name)).ToList();
-        // An auxiliary condition is only an input to other rules. It has no alert or runbook of its own.
-        if (kind.Role == ConditionRole.Auxiliary)
-        {
-            Assert.True(
-                Regex.IsMatch(rules, $@"""{name}\\?""") || released.Contains(name),
-                $"No rule reads {name}: use it in {AlertFiles.Rules}."
-            );
-            return;
-        }
-
-        Assert.True(alerts.Count > 0, $"Add the alert of {name} to {AlertFiles.Rules}.");
-        foreach (var alert in alerts)
-        {
-            AssertHasEntry("docs/runbooks.md", alert);
-            // Only paging alerts have a Chinese runbook.
-            if (alert.Map("labels").Text("severity") == "page")
-            {
-                AssertHasEntry("docs/zh/runbooks.md", alert);
-            }
-        }
-    }
+    public void AConditionHasARuleOrTriggersAPage(string name) =>
+        Assert.True(
+            PageTrigger.All.Any(trigger => trigger.Key == name)
+                || AlertFiles.AlertNames.Any(alert => LabelNames.ToSnakeCase(alert) == $"clustermgr_{name}"),
+            $"Add the ticket of {name} to {AlertFiles.Tickets}, or its trigger to PageTrigger."
+        );
 
     [Fact]
     public void TheManualListsTheDelayOfEachPage()
@@ -62,7 +53,7 @@ public sealed partial class CatalogTests
     public void RulesReadOnlyConditionsOfTheCatalog() =>
         Assert.All(
             ConditionName()
-                .Matches(AlertFiles.Text(AlertFiles.Rules))
+                .Matches(AlertFiles.Text(AlertFiles.Rules) + AlertFiles.Text(AlertFiles.Tickets))
                 .SelectMany(found => found.Groups[1].Value.Split('|')),
             name => Assert.True(ConditionKind.Find(name) is not null, $"Add {name} to ConditionKind.")
         );
@@ -85,19 +76,6 @@ public sealed partial class CatalogTests
                 )
         );
     }
-
-    private static bool IsAbout(YamlMappingNode alert, string name) =>
-        LabelNames.ToSnakeCase(alert.Text("alert")) == $"clustermgr_{name}"
-        || (
-            !AlertFiles.AlertNames.Any(other => LabelNames.ToSnakeCase(other) == $"clustermgr_{name}")
-            && ConditionName().Matches(alert.Text("expr")).Any(found => found.Groups[1].Value.Split('|').Contains(name))
-        );
-
-    private static void AssertHasEntry(string runbooks, YamlMappingNode alert) =>
-        Assert.True(
-            Markdown.Sections(AlertFiles.Text(runbooks)).Any(entry => entry.Title == alert.Text("alert")),
-            $"Add the entry {alert.Text("alert")} to {runbooks}."
-        );
 
     [GeneratedRegex("condition(?:=~?\"|: )([a-z_|]+)[\" ]")]
     private static partial Regex ConditionName();

@@ -16,16 +16,14 @@ public sealed class CertificateRuleTests
     [InlineData(2, 30, 2)]
     public void OnlyALifetimeUnder70DaysShortensTheWarning(int setting, int? lifetime, double daysAhead)
     {
-        var classic = Load(AlertFiles.Rules, setting);
-        var compact = Load("alerts/clustermgr-compact.rules.yaml", setting);
+        var tickets = Load(AlertFiles.Tickets, setting);
+        var rules = Load(AlertFiles.Rules, setting);
         (AlertRules Rules, string Alert, string Owner, string Labels)[] certificates =
         [
-            (classic, "CertificateExpires", "member", """{cluster="a",member="m"}"""),
-            (classic, "CertificateExpires", "canary", """{cluster="a",host="h"}"""),
-            (classic, "ExporterCertificateExpires", "exporter", """{instance="e"}"""),
-            (classic, "ExporterCertificateExpires", "exporter_client", """{instance="e",file="f"}"""),
-            (compact, "ExporterCertificateExpires", "exporter", """{instance="e"}"""),
-            (compact, "ExporterCertificateExpires", "exporter_client", """{instance="e",file="f"}"""),
+            (tickets, "CertificateExpires", "member", """{cluster="a",member="m"}"""),
+            (tickets, "CertificateExpires", "canary", """{cluster="a",host="h"}"""),
+            (rules, "ExporterCertificateExpires", "exporter", """{instance="e"}"""),
+            (rules, "ExporterCertificateExpires", "exporter_client", """{instance="e",file="f"}"""),
         ];
 
         Assert.All(
@@ -48,7 +46,7 @@ public sealed class CertificateRuleTests
             .. Describe("member", """{cluster="a",member="m",instance="2"}""", 5 * Day, lifetime: 365),
         ];
 
-        Assert.Equal([10], GetFiringMinutes(Matrix.Rules, "CertificateExpires", samples));
+        Assert.Equal([10], GetFiringMinutes(Matrix.Tickets, "CertificateExpires", samples));
     }
 
     private static AlertRules Load(string path, int days)
@@ -57,7 +55,7 @@ public sealed class CertificateRuleTests
         var threshold = RuleThresholds.All.Single(threshold => threshold.Alert == "CertificateExpires");
         file.Change(block =>
             block.Alert?.EndsWith(threshold.Alert, StringComparison.Ordinal) is true
-                ? block.WithThreshold(threshold, $"{days}")!
+                ? block.WithThreshold(threshold, $"{days}")
                 : block
         );
         return AlertRules.Parse(file.ToString(), path);

@@ -1,4 +1,4 @@
-using static ClustermgrExporter.Scenarios.Alerts.CompactRulesTests;
+using static ClustermgrExporter.Scenarios.Alerts.PageRulesTests;
 
 namespace ClustermgrExporter.Scenarios.Alerts;
 
@@ -41,7 +41,7 @@ public sealed class ClientErrorTests
                 )
         );
 
-        var pages = input.GetSentPages(Matrix.Compact);
+        var pages = input.GetSentPages(Matrix.Rules);
         Assert.Equal([page], pages.Select(sent => sent.Alert).Distinct());
         Assert.Contains(title, pages[0].FirstTitle, StringComparison.Ordinal);
         Assert.All(pages, sent => Assert.True(sent is { From: <= 120 + 80, To: > 480 and <= 480 + 150 }, $"{sent}"));
@@ -62,8 +62,8 @@ public sealed class ClientErrorTests
     {
         var input = Play(9, $"0:00 traffic 10; {steps}", $"access {settings}");
 
-        Assert.Empty(input.Evaluate(Matrix.Compact).Alerts);
         Assert.Empty(input.Evaluate(Matrix.Rules).Alerts);
+        Assert.Empty(input.Evaluate(Matrix.Tickets).Alerts);
     }
 
     [Theory]

@@ -4,28 +4,23 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// needs.</summary>
 public sealed partial class CoverageTests
 {
-    /// <summary>Alerts that report no fault, and so have no threshold.</summary>
-    private static readonly string[] WithoutLimit = [PromtoolRules.Watchdog, "TestPage"];
+    /// <summary>TestPage reports no fault, and Ticket only delivers the tickets.</summary>
+    private static IEnumerable<string> Alerts =>
+        PromtoolRules.Shipped.Alerts.Except(["TestPage", "Ticket"]).Concat(Matrix.TicketNames.Order());
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
     public void EveryAlertHasATriggeringIncidentAndANearMissIncident()
     {
-        var alerts = PromtoolRules.Shipped.Alerts.Except(WithoutLimit).Order(StringComparer.Ordinal).ToList();
+        var nearMisses = Incidents.All.Select(incident => incident.JustBelow).OfType<string>().ToHashSet();
+        var delayed = Alerts.Except(Enum.GetNames<PageKind>()).Union(PageTrigger.All.Select(trigger => trigger.Name));
 
         Assert.Equal(
-            alerts,
-            Incidents.All.SelectMany(incident => incident.Raises).Except(WithoutLimit).Order(StringComparer.Ordinal)
+            Alerts.Order(),
+            Incidents.All.SelectMany(incident => incident.Alerts).Except(["TestPage"]).Order()
         );
-        Assert.Equal(
-            alerts,
-            Incidents
-                .All.Select(incident => incident.JustBelow)
-                .OfType<string>()
-                .Distinct()
-                .Order(StringComparer.Ordinal)
-        );
+        Assert.Equal(delayed.Order(), nearMisses.Order());
         Assert.Equal(Incidents.All.Count, Incidents.All.Select(incident => incident.Name).Distinct().Count());
     }
 
@@ -38,37 +33,18 @@ public sealed partial class CoverageTests
             .Range(0, input.Scrapes)
             .Select(step => $"  - {{eval_time: {step * 15}s, alertname: ClustermgrWatchdog}}");
 
-        var (_, output) = await PromtoolRules.Shipped.TestAsync(input, Ct, steps.Prepend("  alert_rule_test:"));
+        var (_, output) = await PromtoolRules
+            .Parse(AlertFiles.RulesWithWatchdog)
+            .TestAsync(input, Ct, steps.Prepend("  alert_rule_test:"));
 
         Assert.Equal(input.Scrapes, Annotated().Count(output));
-    }
-
-    /// <summary>A rules file that is truncated between two rules still loads. The watchdog is the last rule, so its
-    /// absence reveals the truncation.</summary>
-    [Fact]
-    public async Task TruncatedRulesFileStillLoadsButLacksTheWatchdog()
-    {
-        Assert.Equal("Watchdog", PromtoolRules.Shipped.All[^1].Name);
-        Assert.Equal("Watchdog", AlertFiles.AlertNames[^1][AlertTimeline.Prefix.Length..]);
-
-        var text = AlertFiles.Text(AlertFiles.Rules);
-        using var folder = new TempFolder();
-        var cut = folder.Write(
-            "rules.yaml",
-            text[..text.IndexOf("  - alert: ClustermgrClusterBlind\n", StringComparison.Ordinal)]
-        );
-        var (exit, output) = await ExternalTool.RunAsync("promtool", ["check", "rules", cut], null, Ct);
-
-        Assert.Equal(0, exit);
-        Assert.Contains("SUCCESS", output, StringComparison.Ordinal);
-        Assert.DoesNotContain("ClustermgrWatchdog", await File.ReadAllTextAsync(cut, Ct), StringComparison.Ordinal);
     }
 
     /// <summary>Without external labels, links point to an exporter, or to the repository's docs if no exporter is
     /// up.</summary>
     [Trait(Tier.Name, Tier.Sweeps)]
     [Theory]
-    [InlineData("both-followers-killed", "QuorumLost", "http://prod-exporter-1:19998", "/?cluster=prod")]
+    [InlineData("both-followers-killed", "QuorumDown", "http://prod-exporter-1:19998", "/?cluster=prod")]
     [InlineData("a-configuration-is-refused", "ConfigNotLoaded", "http://prod-exporter-1:19998", "/")]
     [InlineData("the-exporters-beside-all-members-are-gone", "ExporterAbsent", "docs", null)]
     public async Task AlertLinksPointToAnExporterWithoutExternalLabels(
@@ -78,22 +54,14 @@ public sealed partial class CoverageTests
         string? page
     )
     {
-        var incident = Incidents.Named(name);
-        var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Alert == alert);
-        var rules = PromtoolRules.Shipped.With(PromtoolRules.Shipped.All.Where(rule => rule.Name == alert));
+        var annotations = await RenderAsync(Incidents.Named(name), alert);
 
-        var (_, output) = await rules.TestAsync(
-            IncidentRun.Play(incident, incident.Watching),
-            Ct,
-            "  alert_rule_test:",
-            $"  - {{eval_time: {firing.From.TotalSeconds}s, alertname: Clustermgr{alert}}}"
+        Assert.Matches(
+            $@"^{root}/runbooks\.md(\?cluster=prod)?#clustermgr{alert.ToLowerInvariant()}$",
+            annotations["runbook_url"]
         );
-
-        var cluster = page?.TrimStart('/');
-        var runbook = $"runbook_url=\"{root}/runbooks.md{cluster}#clustermgr{alert.ToLowerInvariant()}\"";
-        Assert.Contains(runbook, output, StringComparison.Ordinal);
         // The dashboard link is empty if no exporter monitors the cluster.
-        Assert.Contains($"dashboard_url=\"{(page is null ? "" : root + page)}\"", output, StringComparison.Ordinal);
+        Assert.Equal(page is null ? "" : root + page, annotations["dashboard_url"]);
     }
 
     /// <summary>An embedded exporter does not export its URL, and /sd sets the instance label to a cluster name. Links
@@ -124,10 +92,9 @@ public sealed partial class CoverageTests
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         for (var i = 0; i <= 48; i++)
         {
-            const string Series = "clustermgr_member_certificate_expiry_timestamp_seconds";
             var at = new Dictionary<string, string>
             {
-                [Series + """{job="j",instance="2",cluster="b",member="m"}"""] = "5",
+                ["""clustermgr_ticket{job="j",instance="2",cluster="b",ticket="MemberDown"}"""] = "1",
             };
             foreach (var (exporter, cluster) in (ReadOnlySpan<(int, string)>)[(1, "a"), (2, "b"), (3, "c")])
             {
@@ -142,43 +109,11 @@ public sealed partial class CoverageTests
             input,
             Ct,
             "  alert_rule_test:",
-            "  - {eval_time: 11m, alertname: ClustermgrCertificateExpires}"
+            "  - {eval_time: 11m, alertname: ClustermgrTicket}"
         );
 
         Assert.Contains("dashboard_url=\"http://e2/?cluster=b\"", output, StringComparison.Ordinal);
         Assert.Contains("runbook_url=\"http://e2/runbooks.md?cluster=b#", output, StringComparison.Ordinal);
-    }
-
-    /// <summary>An outdated exporter pages only if no up-to-date exporter monitors the same member.</summary>
-    [Theory, Trait(Tier.Name, Tier.Sweeps)]
-    [InlineData("a", false)]
-    [InlineData("b", true)]
-    public async Task OutdatedExporterPagesOnlyForMembersThatNoNewerExporterMonitors(string member, bool fires)
-    {
-        var input = new InputSeries(TimeSpan.FromSeconds(15));
-        for (var i = 0; i <= 48; i++)
-        {
-            input.Add(
-                new Dictionary<string, string>
-                {
-                    ["""clustermgr_exporter_build_info{job="j",instance="old"}"""] = "1",
-                    ["""clustermgr_exporter_build_info{job="j",instance="new"}"""] = "1",
-                    ["""clustermgr_exporter_rules_version{job="j",instance="new"}"""] =
-                        $"{BuiltInRules.LoadShipped().Version}",
-                    ["""clustermgr_up{job="j",instance="new",cluster="prod",member="a"}"""] = "1",
-                    [$$"""clustermgr_up{job="j",instance="old",cluster="prod",member="{{member}}"}"""] = "1",
-                }
-            );
-        }
-
-        var (_, output) = await PromtoolRules.Shipped.TestAsync(
-            input,
-            Ct,
-            "  alert_rule_test:",
-            "  - {eval_time: 11m, alertname: ClustermgrExporterOutdated}"
-        );
-
-        Assert.Equal(fires, output.Contains("an exporter is older than the alert rules", StringComparison.Ordinal));
     }
 
     /// <summary>Renders each page and each ticket as Prometheus sends it during an incident, and compares its texts
@@ -188,7 +123,7 @@ public sealed partial class CoverageTests
     public async Task EveryAlertRendersItsSummaryDescriptionAndLinks()
     {
         var rendered = new StringBuilder();
-        foreach (var name in PromtoolRules.Compact.Alerts.Except(["TestPage", "Ticket"]).Concat(Matrix.TicketNames))
+        foreach (var name in Alerts)
         {
             var incident = Incidents.FindShortest(incident => incident.Alerts.Contains(name));
             Assert.True(incident is not null, name);
@@ -225,8 +160,8 @@ public sealed partial class CoverageTests
         params string[] settings
     )
     {
-        var firing = Matrix.CompactTimeline(incident).Firings.First(firing => firing.Name == name);
-        var (_, output) = await PromtoolRules.Compact.TestAsync(
+        var firing = Matrix.Timeline(incident).Firings.First(firing => firing.Name == name);
+        var (_, output) = await PromtoolRules.Shipped.TestAsync(
             Matrix.Alone(incident),
             Ct,
             [
@@ -257,7 +192,7 @@ public sealed partial class CoverageTests
             input,
             Ct,
             "  alert_rule_test:",
-            "  - {eval_time: 25m, alertname: ClustermgrRepairOffWithBrokenDisks}"
+            "  - {eval_time: 25m, alertname: ClustermgrRepairBlocked}"
         );
 
         Assert.Contains("disk_repair is disabled, so they are not repaired.", output, StringComparison.Ordinal);
@@ -275,7 +210,7 @@ public sealed partial class CoverageTests
             input,
             Ct,
             "  alert_rule_test:",
-            "  - {eval_time: 3m, alertname: ClustermgrQuorumLost}"
+            "  - {eval_time: 3m, alertname: ClustermgrQuorumDown}"
         );
 
         Assert.Contains(

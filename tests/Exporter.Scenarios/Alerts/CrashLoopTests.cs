@@ -242,7 +242,7 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
                 Script = incident.Script + SendRequests,
                 DecidesTickets = true,
             };
-            Alerts = IncidentRun.Play(incident, incident.Watching, watch: AddTexts).Evaluate(Matrix.Compact);
+            Alerts = IncidentRun.Play(incident, incident.Watching, watch: AddTexts).Evaluate(Matrix.Rules);
 
             void SendRequests(IncidentRun run)
             {

@@ -68,7 +68,7 @@ public sealed class FailingClientsTests
     )]
     public void EachChangeForTheWorsePages(string steps, string expected)
     {
-        var pages = Play(16, steps).GetSentPages(Matrix.Compact).OrderBy(page => page.From).ToList();
+        var pages = Play(16, steps).GetSentPages(Matrix.Rules).OrderBy(page => page.From).ToList();
 
         var wanted = expected.Split(", ").Select(page => page.Split(' ')).ToList();
         Assert.Equal(
@@ -88,13 +88,9 @@ public sealed class FailingClientsTests
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AFailingCanaryPagesWhileTheLeaderRejectsTheExporter()
     {
-        var input = CompactRulesTests.Play(18, "2:00 vanish 3; 2:03 fault 1 auth", "beside canary refresh=10");
+        var input = PageRulesTests.Play(18, "2:00 vanish 3; 2:03 fault 1 auth", "beside canary refresh=10");
 
-        Assert.Contains(
-            input.GetSentPages(Matrix.Rules),
-            page => page is { Alert: "ClientsCannotWrite", From: < 5 * 60 }
-        );
-        Assert.Contains(input.GetSentPages(Matrix.Compact), page => page.From < 5 * 60);
+        Assert.Contains(input.GetSentPages(Matrix.Rules), page => page.From < 5 * 60);
     }
 
     [Fact]
@@ -144,10 +140,10 @@ public sealed class FailingClientsTests
     )]
     public void ACausePostponesThePageAboutClientsByTenMinutes(string steps, string settings, string cause)
     {
-        var input = CompactRulesTests.Play(18, steps, settings);
-        var dropped = AlertRules.Parse(CommandOutput.Run("rules", "--profile=compact", $"--drop={cause}").Output, "");
+        var input = PageRulesTests.Play(18, steps, settings);
+        var dropped = AlertRules.Parse(CommandOutput.Run("rules", $"--drop={cause}").Output, "");
 
-        var first = input.GetSentPages(Matrix.Compact).MinBy(page => page.From)!;
+        var first = input.GetSentPages(Matrix.Rules).MinBy(page => page.From)!;
         var second = Assert.Single(input.GetSentPages(dropped));
 
         Assert.Equal((cause, "AllClientsFail"), (first.Alert, second.Alert));
@@ -159,7 +155,7 @@ public sealed class FailingClientsTests
     {
         const string Steps = "0:01 traffic 0.03; 1:00 failures 100; 1:00 host 1 off; 1:00 host 6 off; 9:00 use z0 1";
 
-        var pages = Play(18, Steps, "").GetSentPages(Matrix.Compact).OrderBy(page => page.From).ToList();
+        var pages = Play(18, Steps, "").GetSentPages(Matrix.Rules).OrderBy(page => page.From).ToList();
 
         Assert.Equal(["HostsDown", "OutOfSpace", "AllClientsFail"], pages.Select(page => page.Alert).Distinct());
         Assert.InRange(pages[^1].From - pages[0].From, 9 * 60, 12 * 60);
@@ -180,7 +176,7 @@ public sealed class FailingClientsTests
     )]
     public void OnlyASeenSuccessResolvesThePage(string steps, string settings)
     {
-        var pages = Play(16, steps, settings).GetSentPages(Matrix.Compact);
+        var pages = Play(16, steps, settings).GetSentPages(Matrix.Rules);
 
         Assert.NotEmpty(pages);
         Assert.All(pages, page => Assert.Null(page.To));
@@ -189,7 +185,7 @@ public sealed class FailingClientsTests
     [Fact]
     public void ThePageOfACauseEndsWithItAlthoughTheWritersHaveGivenUp()
     {
-        var page = Assert.Single(Play(20, "1:00 hang 3; 5:00 traffic 0; 6:00 resume 3").GetSentPages(Matrix.Compact));
+        var page = Assert.Single(Play(20, "1:00 hang 3; 5:00 traffic 0; 6:00 resume 3").GetSentPages(Matrix.Rules));
 
         Assert.InRange(page.To ?? 0, 7 * 60, 9 * 60);
     }
@@ -205,10 +201,7 @@ public sealed class FailingClientsTests
 
     [Fact]
     public void AFaultThatPausesForThreeMinutesPagesOnlyTwice() =>
-        Assert.Equal(
-            2,
-            Play(26, "1:00+5:00*5 failures 100; 3:00+5:00*5 failures 0").GetSentPages(Matrix.Compact).Count
-        );
+        Assert.Equal(2, Play(26, "1:00+5:00*5 failures 100; 3:00+5:00*5 failures 0").GetSentPages(Matrix.Rules).Count);
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AHostWhoseShardsFailInWavesPagesOnce()
@@ -216,7 +209,7 @@ public sealed class FailingClientsTests
         int[] disks = [1, 16, 31];
         var waves = disks.Select(disk => $"1:46+1:00*11 io {disk} hung; 2:16+1:00*11 io {disk} none");
 
-        var pages = Play(17, $"0:00 traffic 1; {string.Join("; ", waves)}", "beside").GetSentPages(Matrix.Compact);
+        var pages = Play(17, $"0:00 traffic 1; {string.Join("; ", waves)}", "beside").GetSentPages(Matrix.Rules);
 
         var ofHosts = pages.FindAll(page => page.Alert == "HostsDown");
         Assert.Equal(disks.Length, ofHosts.Count);
@@ -226,7 +219,7 @@ public sealed class FailingClientsTests
     [Fact]
     public void AProxyThatReturnsOpensNoPageAboutItsAccessService()
     {
-        var pages = Play(7, "1:00 service PROXY off z1; 5:06 service PROXY on z1").GetSentPages(Matrix.Compact);
+        var pages = Play(7, "1:00 service PROXY off z1; 5:06 service PROXY on z1").GetSentPages(Matrix.Rules);
 
         Assert.Equal(["proxies of z1"], pages.Select(page => page.GetLabel("subject")));
     }
@@ -261,13 +254,13 @@ public sealed class FailingClientsTests
     [Fact]
     public void SidecarsThatReturnWithTheirMembersDoNotEndThePageEarly()
     {
-        var input = CompactRulesTests.Play(
+        var input = PageRulesTests.Play(
             9,
             "2:00 lose 2 3; 5:00 start 2 3; 5:00 exporter 2 join; 5:00 exporter 3 join",
             "beside"
         );
 
-        var page = Assert.Single(input.GetSentPages(Matrix.Compact), page => page.Alert == "QuorumDown");
+        var page = Assert.Single(input.GetSentPages(Matrix.Rules), page => page.Alert == "QuorumDown");
 
         Assert.InRange(page.To ?? 0, 6 * 60, 7 * 60);
     }
@@ -290,7 +283,7 @@ public sealed class FailingClientsTests
             $"2:00 failures 100; 4:00 traffic 0; 5:00 exporters {restart}; 15:00 exporters retire; 18:00 exporters watch"
         );
 
-        var page = Assert.Single(input.GetSentPages(Matrix.Compact));
+        var page = Assert.Single(input.GetSentPages(Matrix.Rules));
         Assert.InRange(page.To ?? 0, 15 * 60, 18 * 60);
         Assert.Contains("Held", page.LastTitle, StringComparison.Ordinal);
     }
@@ -300,7 +293,7 @@ public sealed class FailingClientsTests
     [InlineData("68+100*6 service ACCESS off; 101+100*6 service ACCESS on", 5)]
     [InlineData("68+45*14 service ACCESS off; 83+45*14 service ACCESS on", 10)]
     public void AccessServicesThatKeepCrashingPage(string steps, int minute) =>
-        Assert.Contains(Play(minute, steps).GetSentPages(Matrix.Compact), page => page.Alert == "AllClientsFail");
+        Assert.Contains(Play(minute, steps).GetSentPages(Matrix.Rules), page => page.Alert == "AllClientsFail");
 
     [Fact]
     public void TheOnlyAccessServiceIsDeadInTheAlertsNameAndInAOneOffCheck()
@@ -316,7 +309,7 @@ public sealed class FailingClientsTests
                 Access = [new("http://10.4.0.1:9500")],
             }
         )[0];
-        var pages = Play(5, "2:00 service ACCESS off").GetSentPages(Matrix.Compact);
+        var pages = Play(5, "2:00 service ACCESS off").GetSentPages(Matrix.Rules);
 
         Assert.Equal((ClientCan.No, VerdictKind.Findings), (report.Analysis.Clients.Writes?.Answer, report.Kind));
         Assert.NotNull(report.Counts.GetWorst(onlyFiring: true));
@@ -332,7 +325,7 @@ public sealed class FailingClientsTests
     [InlineData("2:00 failures 100; 2:10 traffic 0", "")]
     [InlineData("0:01 traffic 0.3; 0:01 noise 0.5; 0:01 access careless on", "")]
     public void AProbeABurstOrAHandfulOfFailuresPagesNobody(string steps, string settings) =>
-        Assert.Empty(Play(14, steps, settings).Evaluate(Matrix.Compact).Pages);
+        Assert.Empty(Play(14, steps, settings).Evaluate(Matrix.Rules).Pages);
 
     /// <summary>The sidecars probe at different moments, so one pages first, and is overruled between two outages.
     /// </summary>
@@ -343,7 +336,7 @@ public sealed class FailingClientsTests
         const int FifthOutageEnds = 612;
         const int LastOutageEnds = 812;
 
-        var pages = CompactRulesTests.Play(14, Steps, "access beside").GetSentPages(Matrix.Compact);
+        var pages = PageRulesTests.Play(14, Steps, "access beside").GetSentPages(Matrix.Rules);
 
         Assert.Contains(pages, page => page.From <= FifthOutageEnds && !(page.To < LastOutageEnds));
     }
@@ -354,7 +347,7 @@ public sealed class FailingClientsTests
     {
         const string Steps = "0 traffic 10; 60 failures 30; 110 isolate 2";
 
-        var pages = CompactRulesTests.Play(4, Steps, "access beside").GetSentPages(Matrix.Compact);
+        var pages = PageRulesTests.Play(4, Steps, "access beside").GetSentPages(Matrix.Rules);
 
         Assert.Contains(pages, page => page is { Alert: "SomeClientsFail", From: <= 120 });
         Assert.DoesNotContain(pages, page => page.GetLabel("subject") is "10.0.0.1:9998" or "10.0.0.3:9998");
@@ -363,10 +356,7 @@ public sealed class FailingClientsTests
     [Fact]
     public void AReplicaThatLosesItsPathToTheOnlyAccessServiceIsOverruledForGood() =>
         Assert.Empty(
-            CompactRulesTests
-                .Play(16, "2:00 exporter 1 blind 10.4.0.1:9500", "canary twice")
-                .Evaluate(Matrix.Compact)
-                .Pages
+            PageRulesTests.Play(16, "2:00 exporter 1 blind 10.4.0.1:9500", "canary twice").Evaluate(Matrix.Rules).Pages
         );
 
     [Theory]
@@ -398,7 +388,7 @@ public sealed class FailingClientsTests
             );
         }
 
-        var pages = input.Evaluate(Matrix.Compact).Pages;
+        var pages = input.Evaluate(Matrix.Rules).Pages;
 
         Assert.Equal(Enumerable.Repeat("ExporterAbsent", count), pages.Select(page => page.Alert));
         Assert.Contains(name, pages.Select(page => page.GetLabel("cluster")));
@@ -407,13 +397,13 @@ public sealed class FailingClientsTests
     [Fact]
     public void ARetiredClusterWhoseBlobnodesWereStoppedPagesNoMore()
     {
-        var input = CompactRulesTests.Play(
+        var input = PageRulesTests.Play(
             45,
             "1:00 host z0 off; 1:00 host z1 off; 1:00 host z2 off; 6:00 exporters retire",
             ""
         );
 
-        Assert.DoesNotContain(input.GetSentPages(Matrix.Compact), page => !(page.To < 10 * 60));
+        Assert.DoesNotContain(input.GetSentPages(Matrix.Rules), page => !(page.To < 10 * 60));
     }
 
     [Fact]
@@ -422,17 +412,17 @@ public sealed class FailingClientsTests
         const string Steps =
             "1:00 kill 2 3; 4:00 traffic 0; 5:00 start 2 3; 17:00 failures 100; 17:00 traffic 1; 17:12 failures 0";
 
-        Assert.Equal("QuorumDown", Assert.Single(Play(19, Steps).GetSentPages(Matrix.Compact)).Alert);
+        Assert.Equal("QuorumDown", Assert.Single(Play(19, Steps).GetSentPages(Matrix.Rules)).Alert);
     }
 
     [Theory]
     [InlineData("0:10 io 40 corrupt; 2:00 process ACCESS stranded z1", "SomeClientsFail")]
     [InlineData("0:10 use z0 1; 4:00 process ACCESS stranded", "OutOfSpace AllClientsFail")]
     public void AFaultThatCannotExplainFailingRequestsDoesNotHideThem(string steps, string pages) =>
-        Assert.Equal(pages, string.Join(' ', Play(6, steps).GetSentPages(Matrix.Compact).Select(page => page.Alert)));
+        Assert.Equal(pages, string.Join(' ', Play(6, steps).GetSentPages(Matrix.Rules).Select(page => page.Alert)));
 
     internal static InputSeries Play(int minutes, string steps, string settings = "") =>
-        CompactRulesTests.Play(
+        PageRulesTests.Play(
             minutes,
             $"0:00 traffic 10; 0:00 noise 0.1; {steps}",
             $"access {settings}",

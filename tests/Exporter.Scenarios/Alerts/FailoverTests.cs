@@ -56,9 +56,14 @@ public sealed class FailoverTests
         }
         running.Stop();
 
-        Assert.Contains("NoLeader", shown);
-        Assert.DoesNotContain("QuorumLost", shown);
+        Assert.Contains("pending QuorumDown: election", shown);
+        Assert.DoesNotContain(shown, alert => alert.StartsWith("firing", StringComparison.Ordinal));
+        Assert.DoesNotContain("pending QuorumDown: quorum_lost", shown);
 
-        void Show(AlertList result) => shown.UnionWith(result.Alerts.Select(finding => finding.Name));
+        void Show(AlertList result) =>
+            shown.UnionWith(
+                from alert in result.Link(running.Analysis!)
+                select $"{(alert.IsFiring ? "firing" : "pending")} {alert.Name}: {alert.Incident?.Cause}"
+            );
     }
 }

@@ -69,13 +69,13 @@ public sealed class FaultPairTests
         Assert.NotEmpty(silenced);
         Assert.True(
             !expected.Except(heard).Any(),
-            $"missing: {string.Join(' ', expected.Except(heard))}\n{both.Evaluate(Matrix.Compact)}"
+            $"missing: {string.Join(' ', expected.Except(heard))}\n{both.Evaluate(Matrix.Rules)}"
         );
         Assert.All(notified[false], page => Assert.False(page.To < 60 * begins, $"{page.Identity} has resolved"));
 
         static IEnumerable<SentPage> Notify(InputSeries input) =>
             AlertmanagerModel
-                .Stock.Notify(input.GetSentPages(Matrix.Compact), (15 * input.Scrapes) + 300)
+                .Stock.Notify(input.GetSentPages(Matrix.Rules), (15 * input.Scrapes) + 300)
                 .SelectMany(sent => sent.Firing)
                 .Distinct();
     }

@@ -18,7 +18,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
-    /// <summary>Reversed, so that these tests and CompactRulesTests do not wait for the same simulation.</summary>
+    /// <summary>Reversed, so that these tests and MatrixTests do not wait for the same simulation.</summary>
     public static TheoryData<string> Names => [.. Incidents.Names.Select(row => row.Data).Reverse()];
 
     [Theory]
@@ -34,7 +34,6 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
 
         var fetched = await ExporterAlerts.FetchAsync(
             ExporterAddress.Parse(exporters.Serve(answers), out _)!,
-            ["page"],
             ["prod"],
             Ct
         );

@@ -4,13 +4,11 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// timelines.txt.</summary>
 public sealed class MatrixTests
 {
-    private static readonly AlertmanagerRouting Routing = AlertmanagerRouting.LoadShipped();
-
     public static TheoryData<string> Names => Incidents.Names;
 
     public static TheoryData<string> Recordings => [.. RecordedIncidents.Names];
 
-    [Theory, Trait(Tier.Name, Tier.Sweeps)]
+    [Theory]
     [MemberData(nameof(Names))]
     public void SimulatedIncidentRaisesExactlyTheExpectedAlerts(string name)
     {
@@ -18,11 +16,25 @@ public sealed class MatrixTests
 
         var timeline = Matrix.Timeline(incident);
 
-        TimelineFile.AssertMatches(name, timeline);
         Assert.Equal("", timeline.Errors);
-        Assert.Equal([.. incident.Raises.Order(StringComparer.Ordinal)], timeline.Alerts);
-        Assert.Empty(FindLatePages(timeline));
+        TimelineFile.AssertMatches(name, timeline);
+        Assert.Equal(incident.Pages, timeline.PageNames);
+        Assert.Equal(incident.Tickets.Order(StringComparer.Ordinal), timeline.TicketNames);
+        Assert.InRange(Matrix.Alone(incident).GetLongestLabel(), 1, Incident.MaxDescription);
     }
+
+    /// <summary>ExporterAbsent depends on whether another cluster is scraped, and so do tickets about exporters.
+    /// </summary>
+    public static TheoryData<string> AboutOneCluster =>
+        Incidents.SelectNames(incident => !IncidentBatch.StandsAlone(incident));
+
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
+    [MemberData(nameof(AboutOneCluster))]
+    public void ALargeHealthyClusterInTheSamePrometheusChangesNoAlert(string name) =>
+        Assert.Equal(
+            $"{Matrix.Timeline(Incidents.Named(name))}",
+            $"{Matrix.Input(Incidents.Named(name)).Evaluate(Matrix.Rules)}"
+        );
 
     [Theory]
     [MemberData(nameof(Recordings))]
@@ -32,31 +44,32 @@ public sealed class MatrixTests
 
         Assert.Equal("", timeline.Errors);
         TimelineFile.AssertMatches($"recording-{name}", timeline);
-        Assert.Equal(RecordedIncidents.Raises(name), timeline.Alerts);
+        Assert.Equal(RecordedIncidents.Pages(name), timeline.Alerts);
+        Assert.Equal("nothing\n", $"{RecordedIncidents.Play(name).Evaluate(Matrix.Tickets)}");
     }
 
     /// <summary>The incidents that a single central exporter can alert on without Prometheus.</summary>
     public static TheoryData<string> Direct =>
         Incidents.SelectNames(incident =>
             incident is { Watching: ExporterPlacement.Central, LabelsClash: null, Also: null }
-            && !incident.Raises.Any(alert => AlertTraits.Of(alert).NeedsPrometheus)
+            && !Matrix.Rules.All.Any(rule => rule.NeedsPrometheus && incident.Alerts.Contains(rule.ShortName))
         );
 
     /// <summary>Without Prometheus, the exporter evaluates each cluster separately, using only that cluster's
     /// series.</summary>
     [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Direct))]
-    public void PerClusterEvaluationRaisesTheSameAlertsAsCombinedEvaluation(string name) =>
+    public void TheExporterRaisesTheSamePagesAsPrometheus(string name) =>
         Assert.Equal(
-            $"{Matrix.Timeline(Incidents.Named(name))}",
-            $"{Matrix.Alone(Incidents.Named(name)).EvaluateApart(Matrix.Rules)}"
+            Matrix.Timeline(Incidents.Named(name)).Pages,
+            Matrix.Alone(Incidents.Named(name)).EvaluateApart(BuiltInRules.LoadShipped()).Pages
         );
 
     [Fact]
     public void TimelinesFileHasNoEntriesForDeletedIncidents()
     {
         var gone = TimelineFile
-            .Names.Except(Incidents.All.SelectMany(incident => (string[])[incident.Name, $"{incident.Name}-compact"]))
+            .Names.Except(Incidents.All.Select(incident => incident.Name))
             .Except(RecordedIncidents.Names.Select(name => $"recording-{name}"))
             .ToList();
         if (GoldenFile.IsUpdated)
@@ -67,21 +80,4 @@ public sealed class MatrixTests
 
         Assert.Empty(gone);
     }
-
-    /// <summary>Finds pages that were inhibited by their cause, but outlast it because of keep_firing_for. Alertmanager
-    /// would send such a page after the incident is over.</summary>
-    private static IEnumerable<Firing> FindLatePages(AlertTimeline timeline) =>
-        timeline.Pages.Where(page =>
-        {
-            var causes = timeline
-                .Firings.Where(cause =>
-                    Routing.Inhibits(cause.GetLabel, page.GetLabel) && cause.From <= page.From && page.From <= cause.To
-                )
-                .ToList();
-            var kept = Matrix.Rules.All.First(rule => rule.Name == AlertTimeline.Prefix + page.Alert).KeepFiringFor;
-            return causes.Count > 0
-                && causes.Max(cause => cause.To) is var over
-                && page.To > over
-                && page.To - kept <= over;
-        });
 }

@@ -34,9 +34,9 @@ public sealed class MutationTests(ITestOutputHelper output)
     /// <summary>Each mutant meets the shortest incidents of the alerts that it can change, and those in which exporters
     /// vanish or clusters are retired, beside a healthy cluster.</summary>
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
-    public void IncidentsDetectMostMutationsOfTheCompactRules()
+    public void IncidentsDetectMostMutationsOfTheRulesForPrometheus()
     {
-        var all = PromtoolRules.Compact.WithoutTexts;
+        var all = PromtoolRules.Shipped.WithoutTexts;
         // GeneratedRulesTests checks that the other pages are copies of QuorumDown.
         var copies = Enum.GetNames<PageKind>().Except([nameof(PageKind.QuorumDown)]);
         var mutants = all
@@ -59,7 +59,7 @@ public sealed class MutationTests(ITestOutputHelper output)
             var survivors = same.ToDictionary(mutant => mutant, mutant => Parse(needed.Replace(same.Key, mutant.Rule)));
             var incidents = Incidents.All.Where(incident =>
                 same.Key.IsAlert
-                    ? Matrix.CompactTimeline(incident).Alerts.Append(incident.JustBelow).Contains(same.Key.Name)
+                    ? Matrix.Timeline(incident).Alerts.Append(incident.JustBelow).Contains(same.Key.Name)
                     : Regex.IsMatch(incident.Name, "retired|watches|gone|space|full|demo|restarts")
             );
             var shortest = incidents.OrderBy(incident => (incident.Also is null, incident.Length)).Take(40);
@@ -82,20 +82,17 @@ public sealed class MutationTests(ITestOutputHelper output)
     /// <summary>For speed, the mutants run in the exporter's own evaluator, on series that the original rules recorded
     /// once per incident. PromtoolTests checks that this evaluator matches Prometheus.</summary>
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
-    public void IncidentsDetectNearlyAllMutationsOfTheAlertRules()
+    public void IncidentsDetectNearlyAllMutationsOfTheTickets()
     {
-        // Set MUTATE=NoLeader,QuorumLost to mutate only those rules in a local run.
+        // Set MUTATE=MemberDown,TermChurn to mutate only those rules in a local run.
         var only = Environment.GetEnvironmentVariable("MUTATE")?.Split(',');
         bool IsSelected(string rule) => only is null || only.Contains(rule);
-        // Skip recording rules that no alert reads; they exist for users' own rules.
         var mutants = PromtoolRules
-            .Shipped.All.Where(rule =>
-                IsSelected(rule.Name) && (rule.IsAlert || PromtoolRules.Shipped.Dependants(rule).Any())
-            )
+            .Tickets.All.Where(rule => IsSelected(rule.Name))
             .SelectMany(Mutant.Of)
             .DistinctBy(mutant => $"{mutant}")
             .ToList();
-        Assert.All(only ?? [], name => Assert.Contains(PromtoolRules.Shipped.All, rule => rule.Name == name));
+        Assert.All(only ?? [], name => Assert.Contains(PromtoolRules.Tickets.All, rule => rule.Name == name));
         Assert.NotEmpty(mutants);
         var undetected = new ConcurrentDictionary<Faulty, bool>(
             mutants.Select(mutant => KeyValuePair.Create(new Faulty(mutant), true))
@@ -111,13 +108,13 @@ public sealed class MutationTests(ITestOutputHelper output)
             {
                 if (undetected.Keys.Where(fault => fault.IsTestedBy(incident)).ToList() is [_, ..] faults)
                 {
-                    RemoveDetected(Matrix.Input(incident), Matrix.Timeline(incident), faults);
+                    RemoveDetected(Matrix.Input(incident), faults);
                 }
             }
         );
         foreach (var input in RuleCaseTests.Inputs)
         {
-            RemoveDetected(input, input.Evaluate(Matrix.Rules), undetected.Keys);
+            RemoveDetected(input, undetected.Keys);
         }
 
         var left = undetected.Keys.Select(fault => $"{fault.Mutant}").Order(StringComparer.Ordinal).ToList();
@@ -127,9 +124,10 @@ public sealed class MutationTests(ITestOutputHelper output)
         Assert.True(mutants.Count > 200 || only is not null, "too few faults: the patterns no longer match the rules");
         Assert.True(mutants.Count - left.Count >= MinDetected * mutants.Count, "see the output");
 
-        void RemoveDetected(InputSeries input, AlertTimeline right, IEnumerable<Faulty> faults)
+        void RemoveDetected(InputSeries input, IEnumerable<Faulty> faults)
         {
-            var recorded = input.Recorded(Matrix.Rules);
+            var right = input.Evaluate(Matrix.Tickets);
+            var recorded = input.Recorded(Matrix.Tickets);
             foreach (var fault in faults)
             {
                 if ($"{input.Evaluate(fault.Readers, recorded).Only(fault.Alerts)}" != $"{right.Only(fault.Alerts)}")
@@ -148,10 +146,10 @@ public sealed class MutationTests(ITestOutputHelper output)
             Mutant = mutant;
             var alerts = mutant.Original.IsAlert
                 ? [mutant.Original]
-                : PromtoolRules.Shipped.Dependants(mutant.Original);
+                : PromtoolRules.Tickets.Dependants(mutant.Original);
             Alerts = alerts.Select(alert => alert.Name).ToHashSet(StringComparer.Ordinal);
             Readers = AlertRules.Parse(
-                PromtoolRules.Shipped.Downstream(mutant.Original, mutant.Rule).Text,
+                PromtoolRules.Tickets.Downstream(mutant.Original, mutant.Rule).Text,
                 $"{mutant}"
             );
         }
@@ -167,7 +165,7 @@ public sealed class MutationTests(ITestOutputHelper output)
         /// mutant.</summary>
         public bool IsTestedBy(AlertIncident incident) =>
             OtherIncidents.Contains(incident.Name)
-            || incident.Raises.Any(Alerts.Contains)
+            || incident.Tickets.Any(Alerts.Contains)
             || (incident.JustBelow is { } alert && Alerts.Contains(alert));
     }
 }

@@ -8,21 +8,15 @@ public sealed class NameClashTests
     [InlineData("beside", Traits = [Tier.Name, Tier.Sweeps])]
     public void ClustersThatDifferOnlyInTheirAddressesClashEvenAfterOneHasLostItsQuorum(string settings)
     {
-        var other = CompactRulesTests
+        var other = PageRulesTests
             .Play(16, "", settings)
             .Renamed(series => series.Replace("10.0.0.", "10.9.0.").Replace("prod-exporter", "other-exporter"));
 
-        var input = CompactRulesTests.Play(16, "8:00 kill 2 3", settings).Beside(other);
+        var input = PageRulesTests.Play(16, "8:00 kill 2 3", settings).Beside(other);
 
-        Assert.All(
-            [(Rules: Matrix.Compact, Severity: "critical"), (Matrix.Rules, Severity: "ticket")],
-            profile =>
-            {
-                var clash = Assert.Single(input.Evaluate(profile.Rules).Firings, alert => alert.Alert == "NameClash");
-                Assert.Equal((profile.Severity, 16), (clash.Severity, clash.To.Minutes));
-                Assert.InRange(clash.From.TotalMinutes, 5, 6);
-            }
-        );
+        var clash = Assert.Single(input.Evaluate(Matrix.Rules).Pages, alert => alert.Alert == "NameClash");
+        Assert.Equal(16, clash.To.Minutes);
+        Assert.InRange(clash.From.TotalMinutes, 5, 6);
     }
 
     [Theory]
@@ -33,7 +27,7 @@ public sealed class NameClashTests
     {
         const string Steps = "1:00 kill 1; 2:00 remove 1; 2:10 voter 4; 2:10 start 4; 4:00 exporter 1 leave";
 
-        var timeline = CompactRulesTests.Play(14, Steps, settings).Evaluate(Matrix.Compact);
+        var timeline = PageRulesTests.Play(14, Steps, settings).Evaluate(Matrix.Rules);
 
         Assert.DoesNotContain("NameClash", timeline.Alerts);
     }

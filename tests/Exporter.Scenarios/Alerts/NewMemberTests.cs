@@ -103,6 +103,6 @@ public sealed class NewMemberTests
                 incident.Watching,
                 watch: (at, analysis) => _seen[(int)at.TotalSeconds] = analysis
             )
-            .Evaluate(Matrix.Compact);
+            .Evaluate(Matrix.Rules);
     }
 }

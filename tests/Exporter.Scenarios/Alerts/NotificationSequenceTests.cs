@@ -57,7 +57,7 @@ public sealed class NotificationSequenceTests
     public void AnIncidentSendsTheRecordedNotifications(string name)
     {
         var incident = Incidents.Named(name);
-        var pages = Matrix.Alone(incident).GetSentPages(Matrix.Compact);
+        var pages = Matrix.Alone(incident).GetSentPages(Matrix.Rules);
 
         var seconds = (int)incident.Length.TotalSeconds + 150;
         var notifications = AlertmanagerModel.Recommended.Notify(pages, seconds).ToList();
@@ -98,7 +98,7 @@ public sealed class NotificationSequenceTests
     public void FailingWritesNotifyOnce(string steps, string settings) =>
         Assert.Single(
             AlertmanagerModel.Recommended.Notify(
-                CompactRulesTests.Play(5, steps, settings).GetSentPages(Matrix.Compact),
+                PageRulesTests.Play(5, steps, settings).GetSentPages(Matrix.Rules),
                 330
             )
         );

@@ -15,7 +15,7 @@ public sealed class OldVoteTests
             from seconds in Enumerable.Range(33, 20).Select(step => 15 * step)
             select $"{{ expr: '{Count}', eval_time: {seconds}s, exp_samples: [{{ value: {firing} }}] }}";
         using var folder = new TempFolder();
-        folder.Write("rules.yaml", RuleProfile.Compact.ReadRules());
+        folder.Write("rules.yaml", BuiltInRules.Read());
         var test = folder.Write(
             "test.yaml",
             $$"""

@@ -26,15 +26,14 @@ public sealed class ProcedureTests
         Assert.Empty(last!.Paging.Open);
     }
 
-    [Theory, Trait(Tier.Name, Tier.Sweeps), InlineData(true), InlineData(false)]
-    public void TheSilencesForMaintenanceLeaveNoTicketOnABusyCluster(bool isCompact)
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
+    public void TheSilencesForMaintenanceLeaveNoTicketOnABusyCluster()
     {
         var incident = Incidents.Named("a-host-of-a-busy-cluster-is-stopped-for-maintenance");
         var manual = AlertFiles.Text("docs/operations.md").Split("## Planned maintenance")[1].Split("\n## ")[0];
-        var (commands, classic) = (manual.Split("cluster=NAME ")[^2..], manual.Split("With the classic rules")[1]);
-        string[] silences = [commands[0], isCompact ? commands[1] : classic];
+        var silences = manual.Split("cluster=NAME ")[^2..];
 
-        var firings = (isCompact ? Matrix.CompactTimeline(incident) : Matrix.Timeline(incident)).Firings;
+        var firings = Matrix.Timeline(incident).Firings;
 
         Assert.Equal(5, firings.DistinctBy(firing => firing.Labels + firing.Alert).Count());
         Assert.All(firings, firing => Assert.Contains(silences, silence => Matches(silence.Split('\n')[0], firing)));
@@ -42,8 +41,8 @@ public sealed class ProcedureTests
         Assert.All(firings, firing => Assert.True(firing.To < TimeSpan.FromMinutes(100), $"{firing}"));
     }
 
-    [Theory, InlineData(true), InlineData(false)]
-    public void TheSilenceForReplacingADiskHidesThePageOfOnlyThatDisk(bool isCompact)
+    [Fact]
+    public void TheSilenceForReplacingADiskHidesThePageOfOnlyThatDisk()
     {
         const string Steps = "1:00 disk 1 broken; 1:00 disk 2 broken; 1:00 disk 11 broken";
         var incident = IncidentTable.Create(["three-disks-are-marked-broken", "3:00", "", Steps, "hosts=7 disks=3"]);
@@ -54,7 +53,7 @@ public sealed class ProcedureTests
             .Replace("=DISK", "=1", StringComparison.Ordinal);
 
         var input = IncidentRun.Play(incident);
-        var firings = input.Evaluate(isCompact ? Matrix.Compact : Matrix.Rules).Firings;
+        var firings = input.Evaluate(Matrix.Rules).Firings;
 
         var hidden = firings.ToLookup(firing => Matches(silence, firing), firing => firing.GetLabel("subject"));
         Assert.Equal(["disk 1"], hidden[true]);

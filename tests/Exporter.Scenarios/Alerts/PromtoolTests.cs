@@ -17,7 +17,7 @@ public sealed class PromtoolTests
             .OfType<AlertIncident>()
             .ToArray();
         Assert.InRange(sample.Length, 10, Incidents.Kinds.Count);
-        await AssertSameCompactAsync([.. sample.SampleEvery(5)]);
+        await AssertSameAsync([.. sample.SampleEvery(5)]);
     }
 
     /// <summary>Runs two incidents per alert: one that raises it, and one that stays just below its
@@ -28,10 +28,11 @@ public sealed class PromtoolTests
             IncidentBatch.Split(
                 [
                     .. PromtoolRules
-                        .Shipped.Alerts.SelectMany(alert =>
+                        .Shipped.Alerts.Concat(Matrix.TicketNames)
+                        .SelectMany(alert =>
                             new[]
                             {
-                                Incidents.FindShortest(incident => incident.Raises.Contains(alert)),
+                                Incidents.FindShortest(incident => incident.Alerts.Contains(alert)),
                                 Incidents.FindShortest(incident => incident.JustBelow == alert),
                             }
                         )
@@ -43,8 +44,8 @@ public sealed class PromtoolTests
             new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = Ct },
             async (batch, _) =>
             {
-                await AssertSameCompactAsync(batch);
                 await AssertSameAsync(batch);
+                await AssertSameTicketsAsync(batch);
             }
         );
 
@@ -55,26 +56,28 @@ public sealed class PromtoolTests
         {
             Assert.Equal(
                 $"{RecordedIncidents.Timeline(name)}",
-                $"{await PromtoolRules.Compact.PlayAsync(RecordedIncidents.Play(name), Ct)}"
+                $"{await PromtoolRules.Shipped.PlayAsync(RecordedIncidents.Play(name), Ct)}"
             );
         }
     }
 
     private static bool IsSample(AlertIncident incident) =>
-        incident.StepSeconds == 15 && incident.Raises.Length > 0 && !IncidentBatch.StandsAlone(incident);
-
-    private static async Task AssertSameCompactAsync(AlertIncident[] incidents)
-    {
-        var timelines = await IncidentBatch.Create(incidents, Matrix.Alone).PlayAsync(PromtoolRules.Compact, null, Ct);
-
-        Assert.All(incidents, one => Assert.Equal($"{Matrix.CompactTimeline(one)}", $"{timelines[one.Name]}"));
-    }
+        incident.StepSeconds == 15 && incident.Alerts.Any() && !IncidentBatch.StandsAlone(incident);
 
     private static async Task AssertSameAsync(AlertIncident[] incidents)
     {
-        var timelines = await IncidentBatch
-            .Create(incidents, Matrix.Alone)
-            .PlayAsync(PromtoolRules.Shipped, Matrix.Well(incidents.MaxBy(incident => incident.Length)!), Ct);
-        Assert.All(incidents, incident => Assert.Equal($"{Matrix.Timeline(incident)}", $"{timelines[incident.Name]}"));
+        var timelines = await IncidentBatch.Create(incidents, Matrix.Alone).PlayAsync(PromtoolRules.Shipped, Ct);
+
+        Assert.All(incidents, one => Assert.Equal($"{Matrix.Timeline(one)}", $"{timelines[one.Name]}"));
+    }
+
+    private static async Task AssertSameTicketsAsync(AlertIncident[] incidents)
+    {
+        var timelines = await IncidentBatch.Create(incidents, Matrix.Alone).PlayAsync(PromtoolRules.Tickets, Ct);
+
+        Assert.All(
+            incidents,
+            one => Assert.Equal($"{Matrix.Alone(one).Evaluate(Matrix.Tickets)}", $"{timelines[one.Name]}")
+        );
     }
 }

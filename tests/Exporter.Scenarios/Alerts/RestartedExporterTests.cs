@@ -1,37 +1,11 @@
-using System.Collections.Concurrent;
-
 namespace ClustermgrExporter.Scenarios.Alerts;
 
 /// <summary>Restarts the exporter while alerts are pending or firing. Losing its in-memory state must not make an alert
 /// resolve or fire again.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Incidents in which a restart moves pages, because the new process must measure again. Each of their
-    /// pages must still fire. See docs/limits.md.</summary>
-    private static readonly ImmutableArray<string> NeedEarlierProbes =
-    [
-        "a-host-is-dead-and-for-a-while-no-client-can-write",
-        "a-partitioned-member-is-stopped-for-over-an-hour",
-        "a-power-cut",
-        "a-power-cut-beside-a-canary",
-        "a-proxy-dies-and-then-a-disk-hangs",
-        "a-proxy-dies-and-then-another-idc",
-        "a-proxy-dies-and-then-the-quorum-is-lost",
-        "a-proxy-hangs",
-        "an-access-service-reaches-no-blobnode",
-        "an-exporter-restarts-while-an-idc-is-dark",
-        "clients-cannot-write-soon-after-a-lost-leader",
-        "scenario-leader-hung",
-        "scenario-proxies-lost",
-        "scenario-service-offline",
-        PagesClientsByChance,
-        "the-quorum-is-lost-and-then-a-proxy-dies",
-        "the-scheduler-that-leads-hangs",
-        "writes-fail-soon-after-a-disk-paged-as-hung",
-    ];
-
-    /// <summary>Incidents in which a restart starts the timers of a ticket again, and changes no page.</summary>
-    private static readonly ImmutableArray<string> MoveOnlyTickets =
+    /// <summary>Incidents in which a restart starts the timers of a ticket again.</summary>
+    private static readonly ImmutableArray<string> MoveTickets =
     [
         "a-disk-is-slow",
         "a-file-system-is-damaged",
@@ -52,101 +26,67 @@ public sealed class RestartedExporterTests
     /// MemberFault.</summary>
     private const string PagesClientsByChance = "the-access-service-is-dead-beside-a-read-only-member";
 
-    /// <summary>Caches simulations, because both tests use the same restart times for an incident with only one
-    /// alert.</summary>
-    private static readonly ConcurrentDictionary<string, InputSeries> Played = new();
-
-    private static readonly AlertmanagerRouting Routing = AlertmanagerRouting.LoadShipped();
-
     public static TheoryData<string> Watched =>
         Incidents.SelectSample(incident =>
-            incident is { Watching: ExporterPlacement.Central, Also: null, Raises.Length: > 0, HasNoOutage: false }
+            incident is { Watching: ExporterPlacement.Central, Also: null } && incident.Alerts.Any()
         );
 
-    public static TheoryData<string> Direct =>
-        [.. Watched.Select(row => row.Data).Intersect(MatrixTests.Direct.Select(row => row.Data))];
+    public static TheoryData<string> WithTickets =>
+        [
+            .. Watched
+                .Select(row => row.Data)
+                .Intersect(MatrixTests.Direct.Select(row => row.Data))
+                .Where(name => Incidents.Named(name).Tickets.Length > 0),
+        ];
 
     [Theory]
     [MemberData(nameof(Watched))]
-    public void RestartsLoseNoCompactPageAndAddNone(string name)
+    public void RestartsLoseNoPageAndAddNone(string name)
     {
         var incident = Incidents.Named(name);
-        var whole = Matrix.CompactTimeline(incident);
+        var whole = Matrix.Timeline(incident);
+        var restarts = GetRestarts(incident, whole.Pages, TimeSpan.FromMinutes(1));
 
-        var restarted = Restarted(incident, Matrix.Timeline(incident)).Evaluate(Matrix.Compact);
+        var restarted = Restarted(incident.WithVariantTickets(), restarts).Evaluate(Matrix.Rules);
 
         AssertNoPageIsLost(name, whole, restarted);
-        Assert.Empty(whole.TicketNames.Intersect(Incidents.VariantTickets).Except(restarted.TicketNames));
+        Assert.Empty(incident.Tickets.Where(Incidents.IsCheckedInVariants).Except(restarted.TicketNames));
         var addsPage = restarted
             .Pages.CountBy(page => (page.Alert, page.Labels))
             .Any(same => same.Value > whole.Pages.Count(page => (page.Alert, page.Labels) == same.Key));
         Assert.True(addsPage == (name == PagesUnderAnotherName), $"\n{whole}became\n{restarted}");
     }
 
-    [Fact, Trait(Tier.Name, Tier.Sweeps)]
-    public void EachExemptionIsStillNeeded() =>
-        Assert.All(
-            NeedEarlierProbes
-                .Concat(MoveOnlyTickets)
-                .AsParallel()
-                .Where(name =>
-                    Record.Exception(() => CheckPrometheus(name, allowsExemption: false)) is null
-                    && Record.Exception(() => CheckBuiltIn(name, allowsExemption: false)) is null
-                ),
-            Assert.Fail
-        );
-
-    [Theory, Trait(Tier.Name, Tier.Sweeps)]
-    [MemberData(nameof(Watched))]
-    public void PrometheusRaisesTheSameAlertsWhenTheExporterRestarts(string name) =>
-        CheckPrometheus(name, allowsExemption: true);
-
-    /// <summary>Here the exporter evaluates the rules instead of Prometheus, and restores alerts from its state
-    /// file.</summary>
-    [Theory, Trait(Tier.Name, Tier.Sweeps)]
-    [MemberData(nameof(Direct))]
-    public void BuiltInEvaluatorRaisesTheSameAlertsWhenTheExporterRestarts(string name) =>
-        CheckBuiltIn(name, allowsExemption: true);
-
-    private static void CheckPrometheus(string name, bool allowsExemption)
+    /// <summary>The exporter restores its tickets from its state file. Each must fire as often, and for about as long.
+    /// </summary>
+    [Theory]
+    [MemberData(nameof(WithTickets))]
+    public void RestartsChangeNoTicket(string name)
     {
-        var incident = Incidents.Named(name);
-        var whole = Matrix.Timeline(incident);
-
-        var restarted = Restarted(incident, whole);
-
-        AssertSame(
-            name,
-            whole,
-            restarted.Beside(Matrix.Well(incident)).Evaluate(Matrix.Rules),
-            GetRestarts(incident, whole),
-            allowsExemption
-        );
-    }
-
-    private static void CheckBuiltIn(string name, bool allowsExemption)
-    {
-        var incident = Incidents.Named(name);
-        var whole = Matrix.Timeline(incident);
-        foreach (var alert in whole.Alerts)
+        var (incident, rules) = (Incidents.Named(name), BuiltInRules.LoadShipped());
+        var whole = Matrix.Alone(incident).EvaluateApart(rules);
+        var changes = new List<string>();
+        foreach (var ticket in whole.TicketNames)
         {
-            var own = whole.Only(new HashSet<string> { alert });
+            var (own, rule) = (
+                whole.Only(new HashSet<string> { ticket }),
+                rules.All.First(rule => rule.ShortName == ticket)
+            );
+            var restarts = GetRestarts(incident, own.Firings, rule.For);
             using var folder = new TempFolder();
 
-            var restarted = Restarted(incident, own)
-                .EvaluateApart(Matrix.Rules, (GetRestarts(incident, own).ToHashSet(), folder.Path));
+            var restarted = Restarted(incident, restarts).EvaluateApart(rules, (restarts, folder.Path));
 
-            AssertSame(name, whole, restarted, GetRestarts(incident, own), allowsExemption);
+            Assert.Empty(restarted.TicketNames.Except(whole.TicketNames).Except([incident.JustBelow]));
+            var after = restarted.Only(new HashSet<string> { ticket });
+            changes.AddRange(AreAlike(own, after, rule.KeepFiringFor) ? [] : [$"\n{own}became\n{after}"]);
         }
+        Assert.True(changes.Count > 0 == MoveTickets.Contains(name), string.Concat(changes));
     }
 
-    private static InputSeries Restarted(AlertIncident incident, AlertTimeline whole)
+    private static InputSeries Restarted(AlertIncident incident, HashSet<TimeSpan> restarts)
     {
-        var restarts = GetRestarts(incident, whole).ToList();
-        return Played.GetOrAdd(
-            $"{incident.Name} {string.Join(' ', restarts)}",
-            _ => IncidentRun.Play(incident.WithVariantTickets() with { Script = Script })
-        );
+        return IncidentRun.Play(incident with { Script = Script });
 
         void Script(IncidentRun run)
         {
@@ -158,52 +98,35 @@ public sealed class RestartedExporterTests
         }
     }
 
-    /// <summary>Returns restart times halfway through each alert's pending and firing periods. Skips times before
-    /// ClientsCannotRead fires, because a canary that restarts while writes fail has no blob to read.</summary>
-    private static IEnumerable<TimeSpan> GetRestarts(AlertIncident incident, AlertTimeline alerts) =>
-        alerts
-            .Firings.SelectMany(firing =>
-                (TimeSpan[])
-                    [
-                        firing.From - (PromtoolRules.Shipped.All.First(rule => rule.Name == firing.Alert).For / 2),
-                        firing.From + ((firing.To - firing.From) / 2),
-                    ]
-            )
-            // With steps of minutes, a restart between two steps would make every later scrape see stale polls.
-            .Select(at => incident.StepSeconds < 300 ? at : at - TimeSpan.FromTicks(at.Ticks % alerts.Step.Ticks))
-            .Where(at =>
-                at > TimeSpan.Zero
-                && !Matrix
-                    .Timeline(incident)
-                    .Firings.Any(firing => (firing.Alert == "ClientsCannotRead" && firing.From >= at))
-            )
-            .Distinct();
+    /// <summary>Returns restart times halfway through the wait and through the firing of each alert.</summary>
+    private static HashSet<TimeSpan> GetRestarts(AlertIncident incident, IEnumerable<Firing> alerts, TimeSpan wait)
+    {
+        // With steps of minutes, a restart between two steps would make every later scrape see stale polls.
+        var step = TimeSpan.FromSeconds(incident.StepSeconds < 300 ? 0.001 : incident.StepSeconds);
+        return
+        [
+            .. from firing in alerts
+            from at in (TimeSpan[])[firing.From - (wait / 2), firing.From + ((firing.To - firing.From) / 2)]
+            where at >= step
+            select at - TimeSpan.FromTicks(at.Ticks % step.Ticks),
+        ];
+    }
 
-    /// <summary>Asserts that each page that no Outage inhibits still fires with its labels. Measuring again, or waiting
-    /// for clustermgr's next refresh, may move its start and its end by some minutes.</summary>
+    /// <summary>Asserts that each page still fires with its labels. Measuring again, or waiting for clustermgr's next
+    /// refresh, may move its start and its end by some minutes.</summary>
     private static void AssertNoPageIsLost(string name, AlertTimeline whole, AlertTimeline restarted)
     {
         var shift = TimeSpan.FromMinutes(3) + (4 * whole.Step);
         Assert.All(
-            whole.Firings.Where(page =>
-                page.Severity is "page" or "critical"
-                && !(name == PagesClientsByChance && page.GetLabel("subject") == "requests")
+            whole.Pages.Where(page =>
+                !(name == PagesClientsByChance && page.GetLabel("subject") == "requests")
                 // Each restart pauses a delay, which can move a late page beyond the end of the incident.
                 && page.From + TimeSpan.FromMinutes(2) <= whole.Firings.Max(firing => firing.To)
-                && !whole.Firings.Any(cause =>
-                    cause.Alert == "Outage"
-                    && cause.From <= page.From
-                    && Routing.Inhibits(cause.GetLabel, page.GetLabel)
-                )
             ),
             page =>
                 Assert.True(
-                    restarted.Firings.Any(other =>
-                        (
-                            name == PagesUnderAnotherName
-                                ? other.Severity == page.Severity
-                                : (other.Alert, other.Labels) == (page.Alert, page.Labels)
-                        )
+                    restarted.Pages.Any(other =>
+                        (name == PagesUnderAnotherName || (other.Alert, other.Labels) == (page.Alert, page.Labels))
                         && other.From <= page.From + shift
                         && other.To >= page.To - Thresholds.StatisticsRefreshDelay - (2 * whole.Step)
                     ),
@@ -212,60 +135,16 @@ public sealed class RestartedExporterTests
         );
     }
 
-    /// <summary>Asserts that the same alerts fire after the restart, equally often and for about as long.</summary>
-    private static void AssertSame(
-        string name,
-        AlertTimeline whole,
-        AlertTimeline restarted,
-        IEnumerable<TimeSpan> restarts,
-        bool allowsExemption
-    )
-    {
-        Assert.Empty(restarted.Alerts.Except(whole.Alerts).Except([Incidents.Named(name).JustBelow]));
-        if ((allowsExemption && NeedEarlierProbes.Contains(name)) || name == PagesUnderAnotherName)
-        {
-            AssertNoPageIsLost(name, whole, restarted);
-            return;
-        }
-        if (allowsExemption && MoveOnlyTickets.Contains(name))
-        {
-            (whole, restarted) = (
-                whole with
-                {
-                    Firings = [.. whole.Pages],
-                },
-                restarted with
-                {
-                    Firings = [.. restarted.Pages],
-                }
-            );
-        }
-
-        // A restart shifts the polls that run every five minutes, so an alert may resolve that much later.
-        var late = whole.Step + TimeSpan.FromMinutes(5);
-        Assert.True(
-            whole.Firings.Length == restarted.Firings.Length
-                && whole.Firings.All(firing =>
-                    restarted.Firings.Any(other =>
-                        other.Alert == firing.Alert
-                        && other.Labels == firing.Labels
-                        && other.From <= firing.From + (4 * whole.Step)
-                        // A restarted exporter does not prolong the page of a repair that is over.
-                        && other.To >= firing.To - (firing.Alert == "DiskBroken" ? 2 * whole.Step : whole.Step)
-                        // The restart may reset the keep_firing_for timer.
-                        && other.To
-                            <= GetLatestEnd(firing)
-                                + late
-                                + PromtoolRules.Shipped.All.First(rule => rule.Name == firing.Alert).KeepFiringFor
-                    )
-                ),
-            $"\n{whole}became\n{restarted}"
+    /// <summary>A restart shifts the polls that run every five minutes, and may reset the timer of keep_firing_for. So
+    /// a ticket may resolve that much later.</summary>
+    private static bool AreAlike(AlertTimeline whole, AlertTimeline restarted, TimeSpan keepFiringFor) =>
+        whole.Firings.Length == restarted.Firings.Length
+        && whole.Firings.All(firing =>
+            restarted.Firings.Any(other =>
+                other.Labels == firing.Labels
+                && other.From <= firing.From + (4 * whole.Step)
+                && other.To >= firing.To - whole.Step
+                && other.To <= firing.To + whole.Step + TimeSpan.FromMinutes(5) + keepFiringFor
+            )
         );
-
-        // After a restart, the exporter observes a repair for at least 15 minutes again, until a unit moves.
-        TimeSpan GetLatestEnd(Firing firing) =>
-            firing.Alert == "DiskBroken"
-                ? restarts.Append(firing.From).Max() + (firing.To - firing.From) + TimeSpan.FromMinutes(15)
-                : firing.To;
-    }
 }

@@ -3,65 +3,35 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// <summary>Tests the alert rules when Prometheus starts with empty storage.</summary>
 public sealed class RestartedPrometheusTests
 {
-    /// <summary>Alerts that depend on recording rules about members and voters.</summary>
-    private static readonly string[] RecordedAlerts =
-    [
-        "NoLeader",
-        "QuorumLost",
-        "NoQuorumMargin",
-        "LeaderDisagreement",
-        "TwoLeadersInOneTerm",
-    ];
-
     public static TheoryData<string> Paging =>
         [
-            .. Incidents
-                .All.Where(incident =>
-                    incident is { StepSeconds: <= 15, Watching: ExporterPlacement.Central, Also: null }
-                    && incident.Raises.Intersect(RecordedAlerts).Any()
-                )
-                .Select(incident => incident.Name),
+            .. from incident in Incidents.All
+            where incident is { StepSeconds: <= 15, Watching: ExporterPlacement.Central, Also: null }
+            where incident.Pages.Intersect(["QuorumDown", "MemberFault", "DataAtRisk"]).Any()
+            select incident.Name,
         ];
 
-    /// <summary>A Prometheus that starts during an outage must still page, so no paging alert may depend on older
-    /// data.</summary>
+    /// <summary>A Prometheus that starts during an outage must still page, so no page that the exporter decides may
+    /// depend on older data.</summary>
     [Theory, Trait(Tier.Name, Tier.Sweeps)]
     [MemberData(nameof(Paging))]
     public void PrometheusStartedDuringAnOutageStillPages(string name)
     {
         var incident = Incidents.Named(name);
         var whole = Matrix.Timeline(incident);
-        foreach (
-            var firing in whole
-                .Firings.Where(firing => RecordedAlerts.Contains(firing.Alert))
-                .DistinctBy(firing => firing.Alert)
-        )
+        foreach (var page in whole.Pages.Where(page => Enum.TryParse<PageKind>(page.Alert, out _)))
         {
-            var alert = PromtoolRules.Shipped.All.Single(rule => rule.IsAlert && rule.Name == firing.Alert);
-            var limit = alert.For + TimeSpan.FromMinutes(1);
-            if (firing.To - firing.From < limit + alert.KeepFiringFor)
-            {
-                continue;
-            }
-            var anew = Matrix.Input(incident).From((int)(firing.From / whole.Step)).Evaluate(Matrix.Rules);
+            var anew = Matrix.Alone(incident).From((int)(page.From / whole.Step)).Evaluate(Matrix.Rules);
 
-            Assert.True(
-                anew.Firings.Any(other =>
-                    // NoLeader may replace QuorumLost, because the voters are unknown without the leader's peer list.
-                    (other.Alert == firing.Alert || (firing.Alert, other.Alert) is ("QuorumLost", "NoLeader"))
-                    && other.Labels == firing.Labels
-                    && other.From <= limit
-                ),
-                $"{firing} became\n{anew}"
-            );
+            Assert.Contains(page with { From = default, To = page.To - page.From }, anew.Pages);
         }
     }
 
     /// <summary>Prometheus starts its groups in any order, so the pages can be evaluated before the base URL of their
     /// links is recorded.</summary>
     [Theory]
-    [InlineData("ExporterAbsent", """clustermgr_exporter_build_info{job="j",instance="e"}""")]
-    [InlineData("DiskBroken", """clustermgr_condition{job="j",instance="e",cluster="prod",condition="disk_broken"}""")]
+    [InlineData("ExporterAbsent", """clustermgr_other{job="j",instance="e"}""")]
+    [InlineData("DiskBroken", """clustermgr_page{job="j",instance="e",cluster="prod",page="disk_broken"}""")]
     public async Task PageRendersWithoutTheBaseUrl(string alert, string series)
     {
         var input = new InputSeries(TimeSpan.FromMinutes(1));

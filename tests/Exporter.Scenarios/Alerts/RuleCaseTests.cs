@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ClustermgrExporter.Scenarios.Alerts;
 
-/// <summary>Plays rule-cases.txt through the compact rules.</summary>
+/// <summary>Plays rule-cases.txt through the rules for Prometheus.</summary>
 public sealed class RuleCaseTests
 {
     private static readonly Dictionary<string, string[]> Cases = AlertFiles
@@ -22,7 +22,7 @@ public sealed class RuleCaseTests
     public void TheSeriesRaiseExactlyTheListedAlerts(string name)
     {
         var fired =
-            from alert in Scrape(Cases[name][1..]).Evaluate(Matrix.Compact).Firings
+            from alert in Scrape(Cases[name][1..]).Evaluate(Matrix.Rules).Firings
             select $"{alert.Alert} {alert.GetLabel("cluster")} {alert.From.TotalMinutes}-{alert.To.TotalMinutes}";
 
         Assert.Equal(Cases[name][0].Split("; ").SelectMany(Expand).Order(), fired.Order());

@@ -1,14 +1,11 @@
-using static ClustermgrExporter.Scenarios.Alerts.CompactRulesTests;
+using static ClustermgrExporter.Scenarios.Alerts.PageRulesTests;
 
 namespace ClustermgrExporter.Scenarios.Alerts;
 
 /// <summary>One Prometheus replaces its rules file while a page is open.</summary>
 public sealed class RulesUpgradeTests
 {
-    private static readonly AlertRules Released = AlertRules.Parse(
-        AlertFiles.Text("tests/Exporter.Tests/Released/1.5.0/init/clustermgr.rules.yaml"),
-        "1.5.0"
-    );
+    private static readonly AlertRules Released = ReadReleased("compact");
 
     /// <summary>After a restart without storage, the exporter does not vote for ten minutes.</summary>
     [Theory]
@@ -18,19 +15,49 @@ public sealed class RulesUpgradeTests
     {
         var input = Play(28, $"1:00 kill 3; 24:00 start 3{steps}", "");
 
-        var pages = input.Evaluate(at => at.TotalMinutes < 14 ? Released : Matrix.Compact).Pages;
+        var pages = input.Evaluate(at => at.TotalMinutes < 14 ? Released : Matrix.Rules).Pages;
 
-        // The new rules need one evaluation to take over. Alertmanager keeps the old alert for four minutes.
-        Assert.Contains(pages, page => page is { From.TotalMinutes: < 14.5, To.TotalMinutes: > 24 and < 27 });
+        Assert.True(Assert.Single(pages) is { From.TotalMinutes: < 12, To.TotalMinutes: > 24 and < 27 });
     }
 
-    /// <summary>The exporter of 1.4.0 does not vote, so nothing records the end of the page.</summary>
+    [Theory]
+    [InlineData("compact", "QuorumDown")]
+    [InlineData("classic", "QuorumLost")]
+    public void TheRulesOfTheLastReleaseStillPageAndReportTheirAge(string profile, string quorum)
+    {
+        var rules = ReadReleased(profile);
+        var read = PromtoolRules.Parse(AlertFiles.Text(GetPath(profile))).Metrics;
+        var input = Play(
+            16,
+            "2:00 disk 5 broken; 5:00 kill 2 3; 8:00 start 2 3",
+            "step=30",
+            run => run.Watchers[0].Metrics = [.. read]
+        );
+
+        var timeline = input.Evaluate(rules);
+
+        Assert.Equal("", timeline.Errors);
+        Assert.Superset(new HashSet<string> { quorum, "DiskBroken", "RulesOutdated" }, timeline.Alerts.ToHashSet());
+        Assert.DoesNotContain("ExporterOutdated", timeline.Alerts);
+    }
+
     [Fact]
-    public void AnUpgradeLongAfterARollbackRevivesNoPage()
+    public void AnOpenClassicPageFiresUnderItsNewNameAtOnce()
+    {
+        var classic = ReadReleased("classic");
+
+        var timeline = Play(8, "2:00 kill 2 3", "").Evaluate(at => at.TotalMinutes < 5 ? classic : Matrix.Rules);
+
+        Assert.Equal(5, Assert.Single(timeline.Pages).From.TotalMinutes);
+    }
+
+    /// <summary>No rules are loaded for an hour, so nothing records the end of the page.</summary>
+    [Fact]
+    public void RulesThatReturnAfterAnHourReviveNoPage()
     {
         var other = new AlertRules([]);
 
-        var timeline = VoteOnce(hours: 2).Evaluate(at => at.TotalMinutes is > 4 and < 70 ? other : Matrix.Compact);
+        var timeline = VoteOnce(hours: 2).Evaluate(at => at.TotalMinutes is > 4 and < 70 ? other : Matrix.Rules);
 
         Assert.Equal(4, Assert.Single(timeline.Pages, page => page.Alert == "QuorumDown").To.TotalMinutes);
     }
@@ -46,7 +73,7 @@ public sealed class RulesUpgradeTests
             input.Add(input.Scrapes is > 5 and < 12 ? [new($"clustermgr_page{Labels}", "0")] : []);
         }
 
-        var timeline = input.Evaluate(at => at.TotalMinutes is > 4 and < 9 ? other : Matrix.Compact);
+        var timeline = input.Evaluate(at => at.TotalMinutes is > 4 and < 9 ? other : Matrix.Rules);
 
         Assert.Equal(4, Assert.Single(timeline.Pages, page => page.Alert == "DiskHung").To.TotalMinutes);
     }
@@ -54,10 +81,16 @@ public sealed class RulesUpgradeTests
     [Fact]
     public void APageIsHeldForADayWithoutAnExporter()
     {
-        var timeline = VoteOnce(hours: 26).Evaluate(Matrix.Compact);
+        var timeline = VoteOnce(hours: 26).Evaluate(Matrix.Rules);
 
         Assert.InRange(Assert.Single(timeline.Pages, page => page.Alert == "QuorumDown").To.TotalHours, 24, 24.5);
     }
+
+    private static string GetPath(string profile) =>
+        $"tests/Exporter.Tests/Released/1.12.0/{profile}/clustermgr.rules.yaml";
+
+    private static AlertRules ReadReleased(string profile) =>
+        AlertRules.Parse(AlertFiles.Text(GetPath(profile)), profile);
 
     private static InputSeries VoteOnce(int hours)
     {

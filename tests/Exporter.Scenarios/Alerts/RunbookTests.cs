@@ -13,7 +13,7 @@ public sealed partial class RunbookTests
     [Fact]
     public void RunbookEntriesMatchTheAlerts() =>
         Assert.Equal(
-            AlertFiles.CompactPages.Concat(AlertFiles.AlertNames).Order(),
+            AlertFiles.AlertNames.Except([Ticket.AlertName]).Order(),
             Entries().Select(entry => entry.Title).Order()
         );
 
@@ -61,11 +61,7 @@ public sealed partial class RunbookTests
         var chinese = Markdown.Sections(AlertFiles.Text(Chinese));
 
         Assert.Equal(
-            AlertFiles
-                .Alerts.Where(alert => alert.Map("labels").Text("severity") == "page")
-                .Select(alert => alert.Text("alert"))
-                .Union(Matrix.Compact.All.Where(rule => rule.Severity == "critical").Select(rule => rule.Name))
-                .Order(),
+            Matrix.PageNames.Select(name => AlertTimeline.Prefix + name).Order(),
             chinese.Select(entry => entry.Title).Order()
         );
         Assert.All(
@@ -180,10 +176,12 @@ public sealed partial class RunbookTests
         );
     }
 
+    /// <summary>An exporter that sends a ticket itself takes the link from the ticket's own rule. CoverageTests renders
+    /// the links of Prometheus.</summary>
     [Fact]
-    public void EveryAlertLinksToItsRunbookEntry() =>
+    public void EveryTicketLinksToItsRunbookEntry() =>
         Assert.All(
-            AlertFiles.Alerts,
+            AlertFiles.Alerts.TakeLast(Matrix.TicketNames.Count()),
             alert =>
                 Assert.Matches(
                     $@"/runbooks\.md(\?cluster=.*)?#{Entries().Single(entry => entry.Title == alert.Text("alert")).Anchor}$",
@@ -228,7 +226,6 @@ public sealed partial class RunbookTests
     [InlineData(Runbooks)]
     [InlineData("docs/alerting.md")]
     [InlineData("docs/alerting-reference.md")]
-    [InlineData("docs/alerting-classic.md")]
     [InlineData("docs/sidecars.md")]
     [InlineData("docs/limits.md")]
     public void EveryFileThatIsLinkedExists(string document) =>
@@ -245,7 +242,6 @@ public sealed partial class RunbookTests
     [InlineData(Runbooks)]
     [InlineData("docs/alerting.md")]
     [InlineData("docs/alerting-reference.md")]
-    [InlineData("docs/alerting-classic.md")]
     [InlineData("docs/sidecars.md")]
     [InlineData("docs/limits.md")]
     [InlineData("alerts/prometheus.example.yaml")]
@@ -255,28 +251,8 @@ public sealed partial class RunbookTests
         var text = AlertFiles.Text(document);
 
         Assert.Empty(Series().Matches(text).Select(match => match.Value).Distinct().Except(AlertFiles.SeriesNames));
-        Assert.Empty(
-            Alert()
-                .Matches(text)
-                .Select(match => match.Value)
-                .Distinct()
-                .Except(AlertFiles.AlertNames)
-                .Except(Matrix.Compact.All.Select(rule => rule.Name))
-        );
+        Assert.Empty(Alert().Matches(text).Select(match => match.Value).Distinct().Except(AlertFiles.AlertNames));
     }
-
-    [Fact]
-    public void RunbookQueryForOutdatedExportersUsesTheSameVersionAsTheRule() =>
-        Assert.Contains(
-            Regex
-                .Match(
-                    AlertFiles.Alerts.Single(alert => alert.Text("alert") == "ClustermgrExporterOutdated").Text("expr"),
-                    @"clustermgr_exporter_rules_version\[1m\]\) (>= \d+)"
-                )
-                .Result("clustermgr_exporter_rules_version $1\n"),
-            AlertFiles.Text(Runbooks),
-            StringComparison.Ordinal
-        );
 
     [Fact]
     public async Task PromtoolAcceptsEveryQueryOfTheRunbooks()

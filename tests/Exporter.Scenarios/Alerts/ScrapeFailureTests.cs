@@ -6,9 +6,8 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 [Trait(Tier.Name, Tier.Sweeps)]
 public sealed class ScrapeFailureTests
 {
-    /// <summary>The two shortest incidents for each alert, preferring those with one cluster. Excludes incidents in
-    /// which a reload removes the series, because their alerts resolve a minute after the last successful scrape. Also
-    /// excludes incidents that last for days, which are too slow to simulate in short steps.</summary>
+    /// <summary>The two shortest incidents for each alert, preferring those with one cluster. Excludes incidents that
+    /// last for days, which are too slow to simulate in short steps.</summary>
     public static TheoryData<string> Raising
     {
         get
@@ -17,14 +16,13 @@ public sealed class ScrapeFailureTests
             var chosen = new TheoryData<string>();
             foreach (
                 var incident in Incidents
-                    .All.Where(incident => !incident.Raises.Contains("ClusterUnwatched"))
-                    .Where(incident => incident.Length < TimeSpan.FromDays(2))
+                    .All.Where(incident => incident.Length < TimeSpan.FromDays(2))
                     .OrderBy(incident => (incident.Also is not null, incident.Length))
-                    .Where(incident => incident.Raises.Any(alert => seen.GetValueOrDefault(alert) < PerAlert))
+                    .Where(incident => incident.Alerts.Any(alert => seen.GetValueOrDefault(alert) < PerAlert))
             )
             {
                 chosen.Add(incident.Name);
-                foreach (var alert in incident.Raises)
+                foreach (var alert in incident.Alerts)
                 {
                     seen[alert] = seen.GetValueOrDefault(alert) + 1;
                 }
@@ -44,11 +42,10 @@ public sealed class ScrapeFailureTests
     public void SingleFailedScrapeNeitherHidesNorResolvesAnAlert(string name)
     {
         var incident = Finer(Incidents.Named(name));
-        var raises = incident.Raises.ToHashSet(StringComparer.Ordinal);
         var whole = Input(incident).Evaluate(Matrix.Rules);
         foreach (var after in (int[])[-1, 1])
         {
-            var failed = Failed(incident, whole, after).Evaluate(Matrix.Rules).Only(raises);
+            var failed = Failed(incident, whole, after).Evaluate(Matrix.Rules);
 
             Firing? Seen(Firing firing) =>
                 failed.Firings.FirstOrDefault(other =>
@@ -85,6 +82,11 @@ public sealed class ScrapeFailureTests
 
     private static InputSeries Input(AlertIncident incident) =>
         WasCoarse(incident)
-            ? FinerInputs.GetOrAdd(incident.Name, _ => new(() => IncidentRun.Play(incident, incident.Watching))).Value
+            ? FinerInputs
+                .GetOrAdd(
+                    incident.Name,
+                    _ => new(() => IncidentRun.Play(incident with { DecidesTickets = true }, incident.Watching))
+                )
+                .Value
             : Matrix.Alone(incident);
 }

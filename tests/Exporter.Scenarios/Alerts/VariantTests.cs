@@ -12,42 +12,13 @@ public sealed class VariantTests
 
     [Theory]
     [MemberData(nameof(Fine))]
-    public void ReplicasRaiseTheSameCompactPagesAsOneExporter(string name) =>
-        AssertSameCompactPages(Incidents.Named(name), ExporterPlacement.Twice);
+    public void ReplicasRaiseTheSameAlertsAsOneExporter(string name) =>
+        AssertSameAlerts(Incidents.Named(name), ExporterPlacement.Twice);
 
     [Theory]
     [MemberData(nameof(Fine))]
-    public void SidecarsRaiseTheSameCompactPagesAsOneExporter(string name) =>
-        AssertSameCompactPages(Incidents.Named(name), ExporterPlacement.Sidecars);
-
-    [Theory, Trait(Tier.Name, Tier.Sweeps)]
-    [MemberData(nameof(Fine))]
-    public void TwoExportersRaiseTheSameAlertsAsOne(string name)
-    {
-        var incident = Incidents.Named(name);
-
-        var timeline = Evaluate(incident, ExporterPlacement.Twice);
-
-        Assert.Equal("", timeline.Errors);
-        Assert.Equal([.. incident.Raises.Order(StringComparer.Ordinal)], timeline.Alerts);
-        AssertAlertsResolve(incident, Matrix.Timeline(incident), timeline);
-    }
-
-    [Theory, Trait(Tier.Name, Tier.Sweeps)]
-    [MemberData(nameof(Fine))]
-    public void SidecarsRaiseTheSameAlertsAsACentralExporter(string name)
-    {
-        var incident = Incidents.Named(name);
-
-        var timeline = Evaluate(incident, ExporterPlacement.Sidecars);
-
-        Assert.Equal("", timeline.Errors);
-        Assert.Equal(
-            [.. (incident.RaisesWithSidecars ?? incident.Raises).Order(StringComparer.Ordinal)],
-            timeline.Alerts
-        );
-        AssertAlertsResolve(incident, Matrix.Timeline(incident), timeline);
-    }
+    public void SidecarsRaiseTheSameAlertsAsOneExporter(string name) =>
+        AssertSameAlerts(Incidents.Named(name), ExporterPlacement.Sidecars);
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void SingleExporterAbsentAlertFiresWhenAllExportersAreDown()
@@ -55,7 +26,7 @@ public sealed class VariantTests
         var timeline = IncidentRun.Play(Incidents.Named("the-exporters-are-gone")).Evaluate(Matrix.Rules);
 
         var firing = Assert.Single(timeline.Firings);
-        Assert.Equal(("ExporterAbsent", "cluster=\"all clusters\""), (firing.Alert, firing.Labels));
+        Assert.Equal(("ExporterAbsent", "cluster=\"prod\""), (firing.Alert, firing.Labels));
     }
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
@@ -74,7 +45,10 @@ public sealed class VariantTests
         var one = Incidents.Named("both-followers-killed");
         var two = Incidents.Named("every-member-cut-off-from-every-other");
 
-        var timeline = IncidentRun.Play(one).Beside(IncidentRun.Play(two, name: "second")).Evaluate(Matrix.Rules);
+        var timeline = Matrix
+            .Alone(one)
+            .Beside(IncidentRun.Play(two with { DecidesTickets = true }, name: "second"))
+            .Evaluate(Matrix.Rules);
 
         Assert.Equal(Matrix.Timeline(one).ToString(), timeline.Of("prod").ToString());
         Assert.Equal(
@@ -147,7 +121,7 @@ public sealed class VariantTests
                         },
                 };
 
-                var timeline = IncidentRun.Play(failover).Evaluate(Matrix.Compact);
+                var timeline = IncidentRun.Play(failover).Evaluate(Matrix.Rules);
 
                 // A hung former leader stays hung after the failover, which does justify a page.
                 string[] expected = seed % 3 == 0 ? ["MemberFault"] : [];
@@ -156,49 +130,38 @@ public sealed class VariantTests
         );
     }
 
-    private static void AssertSameCompactPages(AlertIncident incident, ExporterPlacement watching)
+    private static void AssertSameAlerts(AlertIncident incident, ExporterPlacement watching)
     {
-        var alone = Matrix.CompactTimeline(incident);
+        var alone = Matrix.Timeline(incident);
 
-        var timeline = Matrix.Alone(incident, watching).Evaluate(Matrix.Compact);
+        var timeline = Matrix.Alone(incident, watching).Evaluate(Matrix.Rules);
 
         var expected = watching == ExporterPlacement.Sidecars ? incident.PagesWithSidecars : incident.PagesWithReplicas;
         Assert.Equal("", timeline.Errors);
         Assert.True(timeline.PageNames.SequenceEqual(expected ?? alone.PageNames), $"\n{alone}became\n{timeline}");
-        Assert.Empty(alone.TicketNames.Intersect(Incidents.VariantTickets).Except(timeline.TicketNames));
-        AssertAlertsResolve(incident, alone with { Firings = [.. alone.Pages] }, timeline);
+        Assert.Empty(
+            Matrix
+                .TicketNames.Intersect(alone.TicketNames)
+                .Where(Incidents.IsCheckedInVariants)
+                .Except(timeline.TicketNames)
+        );
+        AssertAlertsResolve(incident, alone, timeline);
     }
 
     /// <summary>Asserts that alerts which resolve with one exporter also resolve with several before the incident
     /// ends.</summary>
     private static void AssertAlertsResolve(AlertIncident incident, AlertTimeline alone, AlertTimeline timeline)
     {
-        var last = alone.Firings.GroupBy(firing => firing.Alert);
+        var last = alone.Firings.GroupBy(firing => firing.Name);
         var ended = last.Where(alert => alert.Max(firing => firing.To) < incident.Length - TimeSpan.FromMinutes(1));
 
         Assert.Empty(
             timeline
                 .Firings.Where(firing => firing.To >= incident.Length - timeline.Step)
-                .Select(firing => firing.Alert)
+                .Select(firing => firing.Name)
                 .Intersect(ended.Select(alert => alert.Key))
         );
     }
 
-    /// <summary>Uses the exporter's own evaluator; PromtoolTests checks that it matches Prometheus.</summary>
-    private static AlertTimeline Evaluate(AlertIncident incident, ExporterPlacement watching) =>
-        Matrix.Alone(incident, watching).Evaluate(Matrix.Rules);
-
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
-
-    [Fact, Trait(Tier.Name, Tier.Sweeps)]
-    public void MemberStillDownFiresWithoutOutage()
-    {
-        var rules = CommandOutput.Run("rules", "--drop=Outage").Output;
-
-        var timeline = Matrix
-            .Alone(Incidents.Named("a-partitioned-member-is-stopped"))
-            .Evaluate(ClustermgrExporter.Alerting.Rules.AlertRules.Parse(rules, "rules"));
-
-        Assert.Contains("MemberStillDown", timeline.Alerts);
-    }
 }

@@ -105,7 +105,7 @@ public sealed class ExploredPagesTests
             .. end.Split("; ").Select(command => $"{RepairedAt} {command}"),
         ];
 
-        var pages = FailingClientsTests.Play(11, string.Join("; ", steps)).GetSentPages(Matrix.Compact);
+        var pages = FailingClientsTests.Play(11, string.Join("; ", steps)).GetSentPages(Matrix.Rules);
 
         Assert.DoesNotContain(pages, page => page.From > RepairedAt);
     }
@@ -153,9 +153,9 @@ public sealed class ExploredPagesTests
             }
             // At two requests a minute, one background error spoils a reading of five minutes.
             var length = end + (traffic == "0.03" ? 2 * Aftermath : Aftermath);
-            _pages = CompactRulesTests
+            _pages = PageRulesTests
                 .Play(length / 60, string.Join("; ", _steps), _settings, Count)
-                .GetSentPages(Matrix.Compact);
+                .GetSentPages(Matrix.Rules);
 
             void Count(IncidentRun run)
             {

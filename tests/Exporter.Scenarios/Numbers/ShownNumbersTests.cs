@@ -204,7 +204,7 @@ public sealed class ShownNumbersTests
     public void TheNameOfATicketIsInTheColumnThatANarrowTerminalKeeps()
     {
         const string At = "2026-01-01T00:00:00Z";
-        var ticket = new AlertDocument("Ticket", "pending", [new("ticket", "MemberDown")], At, At);
+        var ticket = new AlertDocument("Ticket", "pending", [new("ticket", "MemberDown")], At, At, Page: false);
 
         Assert.Equal("Ticket MemberDown", AlertGrid.Create([ticket], At).Rows.Single().Cells[0].Text);
     }

@@ -42,7 +42,7 @@ public sealed class PrintedCommandTests
         );
 
         var commands = Matrix
-            .Rules.All.Concat(Matrix.Compact.All)
+            .Rules.All.Concat(Matrix.Rules.All)
             .SelectMany(rule => rule.Annotations)
             .Where(text => text.Key == "command")
             .Select(text => AlertTexts.Render(text.Value, context))

@@ -29,7 +29,7 @@ public sealed class FirstMistakeTests : SimulatedPolling
         Assert.Null(seen[^1].Clients.Writes);
         Assert.Equal(
             [("DiskBroken", false), ("MonitoringBlind", true)],
-            input.GetSentPages(Matrix.Compact).Select(page => (page.Alert, page.To is null))
+            input.GetSentPages(Matrix.Rules).Select(page => (page.Alert, page.To is null))
         );
         Assert.Equal(
             ["ClusterBlind"],

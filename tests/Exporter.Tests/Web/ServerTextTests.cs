@@ -63,7 +63,7 @@ public sealed class ServerTextTests
         Assert.NotEmpty(polled.Analysis.Paging.Open);
         Assert.Equal(
             polled.Analysis.Paging.Open.Select(page => $"prod: {page.Title}").Order(),
-            input.GetSentPages(Matrix.Compact).Select(page => page.FirstTitle).Order()
+            input.GetSentPages(Matrix.Rules).Select(page => page.FirstTitle).Order()
         );
 
         var commands = polled

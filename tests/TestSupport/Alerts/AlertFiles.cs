@@ -5,24 +5,23 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>Reads the repository's files under alerts/ and docs/.</summary>
 internal static class AlertFiles
 {
-    public const string Rules = "alerts/clustermgr.rules.yaml";
+    public const string Rules = "alerts/clustermgr.rules.yaml",
+        Tickets = "alerts/source/tickets.yaml";
 
-    /// <summary>The alert rules, in file order.</summary>
-    public static IReadOnlyList<YamlMappingNode> Alerts { get; } = [.. Of("alert")];
+    /// <summary>The alerts for Prometheus with the Watchdog, and then the tickets that the exporter decides.</summary>
+    public static IReadOnlyList<YamlMappingNode> Alerts { get; } =
+    [.. ListAlerts(RulesWithWatchdog), .. ListAlerts(Text(Tickets))];
+
+    public static string RulesWithWatchdog => $"{Text(Rules)}\n{Text("alerts/source/watchdog.yaml")}";
 
     public static IReadOnlyList<string> AlertNames => [.. Alerts.Select(alert => alert.Text("alert"))];
 
-    /// <summary>The pages that only the compact rules have, in file order.</summary>
-    public static IEnumerable<string> CompactPages =>
-        Matrix.Compact.All.Where(rule => rule.Severity == "critical").Select(rule => rule.Name).Except(AlertNames);
-
-    /// <summary>The metric names that an expression may use: exported metrics and recording rules, except those in the
-    /// optional compatibility group.</summary>
+    /// <summary>The metric names that an expression may use: exported metrics, and those that Prometheus records.</summary>
     public static IReadOnlySet<string> SeriesNames =>
         Catalogue
             .Cluster.Select(entry => entry.Family.Name)
             .Concat(ExporterSeries.All.Select(series => series.Name))
-            .Concat(Of("record", but: "clustermgr-compatibility").Select(rule => rule.Text("record")))
+            .Concat(Matrix.Rules.All.Where(rule => !rule.IsAlert).Select(rule => rule.Name))
             .ToHashSet();
 
     public static string InRepository(string path) => Path.Combine(GoldenFile.GetRepositoryRoot(), path);
@@ -57,12 +56,9 @@ internal static class AlertFiles
     public static IEnumerable<string> Words(this YamlMappingNode node, string key) =>
         node.List(key).Select(word => ((YamlScalarNode)word).Value!);
 
-    private static IEnumerable<YamlMappingNode> Of(string kind, string but = "") =>
-        Yaml(Rules)
-            .List("groups")
-            .Cast<YamlMappingNode>()
-            .Where(group => group.Text("name") != but)
-            .SelectMany(group => group.List("rules"))
-            .Cast<YamlMappingNode>()
-            .Where(rule => rule.Children.ContainsKey(kind));
+    private static IEnumerable<YamlMappingNode> ListAlerts(string text) =>
+        from YamlMappingNode list in Parse(text).List("groups")
+        from YamlMappingNode rule in list.List("rules")
+        where rule.Children.ContainsKey("alert")
+        select rule;
 }

@@ -14,10 +14,11 @@ internal sealed partial record AlertTimeline(ImmutableArray<Firing> Firings, Tim
 
     public IEnumerable<string> PageNames => Pages.Select(page => page.Alert).Distinct().Order(StringComparer.Ordinal);
 
-    /// <summary>The names of the tickets that fire as ClustermgrTicket.</summary>
-    public IEnumerable<string> TicketNames => Firings.Select(firing => firing.GetLabel("ticket")).Except([""]).Order();
+    /// <summary>The names of the tickets, whether they fire as ClustermgrTicket or under their own name.</summary>
+    public IEnumerable<string> TicketNames =>
+        Firings.Except(Pages).Select(firing => firing.Name).Distinct().Order(StringComparer.Ordinal);
 
-    public IEnumerable<Firing> Pages => Firings.Where(firing => firing.Severity is "page" or "critical");
+    public IEnumerable<Firing> Pages => Firings.Where(firing => firing.Severity == BuiltInRules.PageSeverity);
 
     /// <summary>Parses promtool's output. The test file expects no alerts, so promtool prints every firing alert as a
     /// mismatch.</summary>

@@ -5,15 +5,9 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>A set of rules that can be run with promtool.</summary>
 internal sealed partial record PromtoolRules(ImmutableArray<ShippedRule> All)
 {
-    public const string File = "alerts/clustermgr.rules.yaml";
+    public static PromtoolRules Shipped { get; } = Parse(AlertFiles.Text(AlertFiles.Rules));
 
-    /// <summary>The alert that always fires.</summary>
-    public const string Watchdog = "Watchdog";
-
-    public static PromtoolRules Shipped { get; } =
-        Parse(System.IO.File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), File)));
-
-    public static PromtoolRules Compact { get; } = Parse(AlertFiles.Text("alerts/clustermgr-compact.rules.yaml"));
+    public static PromtoolRules Tickets { get; } = Parse(AlertFiles.Text(AlertFiles.Tickets));
 
     public IEnumerable<string> Alerts => All.Where(rule => rule.IsAlert).Select(rule => rule.Name);
 
@@ -110,7 +104,7 @@ internal sealed partial record PromtoolRules(ImmutableArray<ShippedRule> All)
     }
 
     /// <summary>Writes out the YAML aliases of the annotations, so that each rule can be used alone.</summary>
-    private static PromtoolRules Parse(string text) =>
+    public static PromtoolRules Parse(string text) =>
         new([
             .. from YamlMappingNode list in AlertFiles.Parse(text).List("groups")
             from YamlMappingNode rule in list.List("rules")

@@ -4,17 +4,9 @@ namespace ClustermgrExporter.Tests.Support;
 /// <param name="To">When it is sent as resolved; null if it never is.</param>
 internal sealed record SentPage(string Alert, string Labels, int From, int? To, string FirstTitle, string LastTitle)
 {
-    public const string Ticket = "severity=\"ticket\"";
-
     /// <summary>The alert's name and all its labels.</summary>
     public string Identity { get; } = $"{Alert}{{{Labels}}}";
 
     public string GetLabel(string name) =>
-        new Firing(
-            Alert,
-            Labels.Contains(Ticket, StringComparison.Ordinal) ? "ticket" : "page",
-            Labels,
-            default,
-            default
-        ).GetLabel(name);
+        new Firing(Alert, BuiltInRules.PageSeverity, Labels, default, default).GetLabel(name);
 }

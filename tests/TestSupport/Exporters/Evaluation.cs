@@ -3,9 +3,7 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>Evaluates the shipped alert rules on the result of a single poll.</summary>
 internal static class Evaluation
 {
-    private static readonly AlertRules Rules = BuiltInRules.Load(
-        new() { Clusters = [], RuleSettings = new(RuleProfile.Compact, []) }
-    );
+    private static readonly AlertRules Rules = BuiltInRules.LoadShipped();
 
     public static ClusterStatus Evaluated(this ClusterAnalysis analysis) =>
         new(analysis) { Evaluated = OneOffCheck.Evaluate(Rules, analysis) };

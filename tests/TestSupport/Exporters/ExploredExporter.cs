@@ -7,7 +7,15 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>A complete exporter, from polling to rule evaluation, that runs on the test's clock.</summary>
 internal sealed class ExploredExporter : IDisposable, ILogEventSink
 {
-    private static readonly string[] CommonLabels = ["alertname", "cluster", "condition", "severity"];
+    private static readonly string[] CommonLabels =
+    [
+        "alertname",
+        "cluster",
+        "condition",
+        "cubefs_cluster",
+        "page",
+        "severity",
+    ];
 
     private readonly TestExporter _exporter;
     private readonly StorageDirectory? _storage;
@@ -114,7 +122,7 @@ internal sealed class ExploredExporter : IDisposable, ILogEventSink
     public IEnumerable<string>? Announced =>
         Alerts
             ?.Values.Where(alert => alert.FiresAt is null)
-            .Select(alert => FakeAlertmanager.GetKey(AlertDispatcher.GetLabels(alert.Labels, _alerting)!));
+            .Select(alert => FakeAlertmanager.GetKey(AlertDispatcher.GetLabels(alert.SentLabels, _alerting)!));
 
     /// <param name="site">The value of the external label "site"; "" to omit the label.</param>
     public void Reload(ExporterConfig config, string site = "")

@@ -24,7 +24,7 @@ internal sealed partial class MeasuredRun : IDisposable
         IncidentSteps.Do(Cluster, ["busy", "on"]);
         var access = Cluster.State.Services.Where(service => service.Name == "ACCESS");
         var cluster = StatusCliFixture.Config(Cluster) with { Access = [.. access.Select(one => new Uri(one.Host))] };
-        var config = new ExporterConfig { Clusters = [cluster], RuleSettings = new(RuleProfile.Compact, []) };
+        var config = new ExporterConfig { Clusters = [cluster] };
         Exporter = new(config, Cluster, _clock, folder: null);
     }
 

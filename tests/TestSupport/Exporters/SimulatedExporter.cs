@@ -10,12 +10,10 @@ internal sealed class SimulatedExporter
     private static readonly HashSet<string> ReadMetrics =
     [
         .. PromtoolRules.Shipped.Metrics,
-        .. PromtoolRules.Compact.Metrics,
+        .. PromtoolRules.Tickets.Metrics,
     ];
 
-    private static readonly AlertRules TicketRules = new RuleSelection(
-        new() { Clusters = [], RuleSettings = new(RuleProfile.Compact, []) }
-    ).ClusterRules;
+    private static readonly AlertRules OwnRules = new RuleSelection(new() { Clusters = [] }).ClusterRules;
 
     private readonly string _instance;
     private readonly Func<HttpMessageHandler> _members;
@@ -57,7 +55,7 @@ internal sealed class SimulatedExporter
     /// <summary>Overrides the rules version that the exporter reports. If null, it reports the real version.</summary>
     public int? RulesVersion { get; set; }
 
-    /// <summary>Whether the exporter lacks the series of pages and tickets, as version 1.4.0 does.</summary>
+    /// <summary>Whether the exporter lacks the series of pages and tickets, which raises ExporterOutdated.</summary>
     public bool IsOld { get; set; }
 
     /// <summary>An address that this exporter cannot connect to, although other exporters can.</summary>
@@ -194,8 +192,8 @@ internal sealed class SimulatedExporter
             return;
         }
         var now = _clock.GetUtcNow();
-        _tickets ??= new(TicketRules, new(), null);
-        var sample = _tickets.Store.Times.Add(now.ToUnixTimeSeconds(), TicketRules.MaxLookbackSeconds);
+        _tickets ??= new(OwnRules, new(), null);
+        var sample = _tickets.Store.Times.Add(now.ToUnixTimeSeconds(), OwnRules.MaxLookbackSeconds);
         publication.Publish(_tickets.Evaluate(publication.Analysis, sample, now), isPreview: false);
     }
 

@@ -19,7 +19,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     /// <summary>Whether the reports have only the <see cref="GoldenSwitches"/>.</summary>
     public bool IsGolden { get; init; }
 
-    public RuleSettings Rules { get; init; } = new(RuleProfile.Compact, []);
+    public RuleSettings Rules { get; init; } = RuleSettings.Default;
 
     /// <summary>Simulated duration of the last run.</summary>
     public TimeSpan Took { get; private set; }

@@ -3,28 +3,11 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>A simulated incident, and the exact set of alerts that it must raise.</summary>
 /// <param name="Name">Also names the incident's section in timelines.txt.</param>
 /// <param name="Lasts">Duration, for example "12:00" or "6:00:00".</param>
-/// <param name="Raises">Alert names without the "Clustermgr" prefix; empty if no alert may fire.</param>
-internal sealed record AlertIncident(string Name, string Lasts, string[] Raises, Action<IncidentRun> Script)
+/// <param name="Tickets">The names of all tickets that must fire.</param>
+internal sealed record AlertIncident(string Name, string Lasts, string[] Tickets, Action<IncidentRun> Script)
 {
-    private static readonly string[] OutageSymptoms =
-    [
-        "ClusterBlind",
-        "QuorumLost",
-        "NoLeader",
-        "MemberHangs",
-        "ClientsCannotWrite",
-        "ClientsCannotRead",
-        "ProxiesDown",
-    ];
-
-    public string[] Raises
-    {
-        get => HasNoOutage ? field : AddOutage(field);
-        init;
-    } = Raises;
-
-    /// <summary>The pages of the compact rules, sorted; null if only the timeline records them.</summary>
-    public string[]? Pages { get; init; }
+    /// <summary>The names of all pages that must fire, without the "Clustermgr" prefix, sorted.</summary>
+    public string[] Pages { get; init; } = [];
 
     /// <summary>The same with sidecars, if they differ.</summary>
     public string[]? PagesWithSidecars { get; init; }
@@ -33,30 +16,9 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     public bool DecidesTickets { get; init; }
 
-    /// <summary>The tickets that the compact rules must deliver as ClustermgrTicket, sorted.</summary>
-    public IEnumerable<string> Tickets => Matrix.TicketNames.Intersect(Raises).Remove(OnlyClassic);
-
-    /// <summary>The names of all pages and tickets.</summary>
-    public IEnumerable<string> Alerts =>
-        (Pages ?? [])
-            .Concat(Tickets)
-            .Concat(
-                Raises.Where(name =>
-                    Matrix.Compact.All.Any(rule => rule.ShortName == name && rule.Severity == "warning")
-                )
-            );
-
-    /// <summary>A ticket that becomes due when no exporter is left to decide it.</summary>
-    public string OnlyClassic { get; init; } = "";
-
-    /// <summary>Symptoms fire without Outage if the configuration has a mistake, or delays their page.</summary>
-    public bool HasNoOutage { get; init; }
+    public IEnumerable<string> Alerts => Pages.Concat(Tickets);
 
     public PagingSettings Paging { get; init; } = PagingSettings.Default;
-
-    /// <summary>Adds the Outage alert, which must fire exactly when one of its symptom alerts does.</summary>
-    public static string[] AddOutage(string[] alerts) =>
-        alerts.Intersect(OutageSymptoms).Any() ? [.. alerts.Union(["Outage"])] : alerts;
 
     /// <summary>The interval between scrapes, which is also the interval between rule evaluations.</summary>
     public double StepSeconds { get; init; } = 15;
@@ -82,10 +44,6 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     public Func<SimulatorOptions, SimulatorOptions> Shape { get; init; } = Quick;
 
-    /// <summary>The alerts expected when each member has a sidecar exporter. If null, they equal
-    /// <see cref="Raises"/>.</summary>
-    public string[]? RaisesWithSidecars { get; init; }
-
     /// <summary>How exporters are deployed when <see cref="Matrix"/> simulates this incident.</summary>
     public ExporterPlacement Watching { get; init; }
 
@@ -101,7 +59,7 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     /// <summary>Whether this second cluster has the name of the first.</summary>
     public bool IsNamesake { get; init; }
 
-    /// <summary>The alert whose threshold this incident almost reaches, or null if there is none.</summary>
+    /// <summary>The alert, or the trigger of a page, that this incident almost fires; null if there is none.</summary>
     public string? JustBelow { get; init; }
 
     /// <summary>Gives the cluster the label simulated="true", as the demo and rehearse commands do.</summary>
@@ -115,10 +73,6 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
 
     /// <summary>Whether a canary writes through the access service of z0.</summary>
     public bool Canary { get; init; }
-
-    /// <summary>True if each step represents several scrapes, so the long step must not be reported as slow
-    /// scraping.</summary>
-    public bool Condensed => StepSeconds > 30 && !Raises.Contains("ScrapeTooSlow");
 
     /// <summary>True if no blobnode or service process fails. Hosts are then probed only every five minutes.</summary>
     public bool HostsAreStatic { get; init; }
@@ -153,7 +107,7 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Raises,
     public AlertIncident WithVariantTickets() =>
         this with
         {
-            DecidesTickets = Tickets.Intersect(Incidents.VariantTickets).Any(),
+            DecidesTickets = Tickets.Any(Incidents.IsCheckedInVariants),
         };
 
     public override string ToString() => Name;

@@ -13,9 +13,6 @@ internal sealed class IncidentRun : IDisposable
     /// <summary>Scrapes come this long after a poll starts, so that the members have responded.</summary>
     public static readonly TimeSpan ScrapeOffset = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>Rules derive the scrape interval from how often this series is scraped.</summary>
-    private const string Interval = "clustermgr_exporter_build_info{";
-
     /// <summary>The poll interval for data that does not change during the incident.</summary>
     private static readonly TimeSpan Resting = TimeSpan.FromMinutes(5);
 
@@ -81,7 +78,7 @@ internal sealed class IncidentRun : IDisposable
         using var run = new IncidentRun(incident, watching, name, shape ?? (options => options));
         var interval = TimeSpan.FromSeconds(incident.StepSeconds);
         var input = new InputSeries(interval);
-        var (worst, length, isCondensed) = (-1, incident.Length, incident.Condensed);
+        var (worst, length) = (-1, incident.Length);
         run.RunTo(ScrapeOffset);
         for (var at = TimeSpan.Zero; at <= length; at += interval)
         {
@@ -96,9 +93,7 @@ internal sealed class IncidentRun : IDisposable
                     whenWorse?.Invoke(run.Watchers[0].Registry);
                 }
             }
-            var scraped = run
-                .Watchers.SelectMany(watcher => watcher.Scrape())
-                .Where(sample => !isCondensed || !sample.Key.StartsWith(Interval, StringComparison.Ordinal));
+            var scraped = run.Watchers.SelectMany(watcher => watcher.Scrape());
             input.Add(
                 incident.LabelsClash?.Invoke(at) is true
                     ? scraped.Select(sample =>

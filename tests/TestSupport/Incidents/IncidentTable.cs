@@ -45,16 +45,15 @@ internal static class IncidentTable
 
     public static AlertIncident Create(string[] columns)
     {
-        var alerts = Words(columns[2]);
         var incident = new AlertIncident(
             columns[0],
             columns[1],
-            [.. alerts.Where(alert => alert[0] is not ('<' or '!'))],
+            ParseTickets(columns[2]),
             run => IncidentSteps.Play(run, columns[3])
         )
         {
-            Pages = [.. alerts.Where(alert => alert[0] == '!').Select(page => page[1..]).Order(StringComparer.Ordinal)],
-            JustBelow = alerts.FirstOrDefault(alert => alert[0] == '<')?[1..],
+            Pages = ParsePages(columns[2]),
+            JustBelow = Words(columns[2]).FirstOrDefault(alert => alert[0] == '<')?[1..],
             SwitchesAreStatic = IncidentPace.LeavesSwitches(columns[3]),
             HostsAreStatic = IncidentPace.LeavesHosts(columns[3]),
             DisksAreStatic = IncidentPace.LeavesDisks(columns[3]),
@@ -62,6 +61,12 @@ internal static class IncidentTable
         };
         return Words(columns.ElementAtOrDefault(4) ?? "").Aggregate(incident, Set);
     }
+
+    public static string[] ParseTickets(string alerts) =>
+        [.. Words(alerts).Where(alert => alert[0] is not ('<' or '!'))];
+
+    public static string[] ParsePages(string alerts) =>
+        [.. Words(alerts).Where(alert => alert[0] == '!').Select(page => page[1..]).Order(StringComparer.Ordinal)];
 
     /// <summary>The longest delays observed during elections in a real cluster.</summary>
     private static Timings SlowestFailover =>
@@ -124,16 +129,11 @@ internal static class IncidentTable
             "beside" => incident with { Watching = ExporterPlacement.Sidecars },
             "twice" => incident with { Watching = ExporterPlacement.Twice },
             "both" => incident with { Watching = ExporterPlacement.Both },
-            "sidecars" => incident with
-            {
-                RaisesWithSidecars = AlertIncident.AddOutage(value.Split(',', StringSplitOptions.RemoveEmptyEntries)),
-            },
             "replica-pages" => incident with { PagesWithReplicas = value.Split(',') },
             "sidecar-pages" => incident with
             {
                 PagesWithSidecars = value.Split(',', StringSplitOptions.RemoveEmptyEntries),
             },
-            "only-classic" => incident with { OnlyClassic = value },
             "clash" => incident with
             {
                 LabelsClash = at =>
@@ -150,7 +150,6 @@ internal static class IncidentTable
             "poll" => incident with { PollSeconds = Number() },
             "scan" => incident with { VolumeScan = TimeSpan.FromMinutes(1) },
             "cause" => incident with { Cause = value },
-            "no-outage" => incident with { HasNoOutage = true },
             "delayed" => incident with
             {
                 Paging = new() { Delays = incident.Paging.Delays.Add(PageTrigger.Find(value)!, TimeSpan.FromHours(1)) },

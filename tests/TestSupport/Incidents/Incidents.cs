@@ -16,19 +16,22 @@ internal static class Incidents
             .. Scenario.All.Select(scenario =>
                 Played(scenario, "", scenario.RepeatEvery is null ? "20:00" : "3:15", RaisedBy(scenario.Name))
             ),
-            Played(Scenario.Parse("leader-lost"), "-again-and-again", "20:00", ["TermChurn"]),
-            Played(Scenario.Parse("leadership-transfer"), "-again-and-again", "20:00", ["TermChurn"]),
+            Played(Scenario.Parse("leader-lost"), "-again-and-again", "20:00", "TermChurn"),
+            Played(Scenario.Parse("leadership-transfer"), "-again-and-again", "20:00", "TermChurn"),
         ],
     ];
 
     /// <summary>The tickets that are also checked with replicas, sidecars and restarts.</summary>
-    public static string[] VariantTickets => ["ReadOnlyMember", "DiskCorrupt"];
+    private static string[] VariantTickets => ["ReadOnlyMember", "DiskCorrupt"];
 
     private static string[] VariantPages => ["QuorumDown", "MemberFault"];
 
     private static TimeSpan MaxUsualLength => TimeSpan.FromMinutes(20);
 
     public static IReadOnlyList<AlertIncident> All { get; } = [.. Kinds.SelectMany(kind => kind)];
+
+    /// <summary>A sweep checks every ticket with replicas, sidecars and restarts.</summary>
+    public static bool IsCheckedInVariants(string ticket) => Sweep.IsOn || VariantTickets.Contains(ticket);
 
     /// <summary>Returns the matching incident with the fewest steps, or null if none matches.</summary>
     public static AlertIncident? FindShortest(Func<AlertIncident, bool> predicate) =>
@@ -50,8 +53,7 @@ internal static class Incidents
             isMeant,
             SelectShortest(
                 incident => isMeant(incident) && incident.Members == 3 && incident.Length <= MaxUsualLength,
-                incident =>
-                    incident.Tickets.Intersect(VariantTickets).Concat(VariantPages.Intersect(incident.Pages ?? []))
+                incident => incident.Tickets.Intersect(VariantTickets).Concat(VariantPages.Intersect(incident.Pages))
             )
         );
 
@@ -76,13 +78,13 @@ internal static class Incidents
     private static HashSet<string> SelectUsual()
     {
         var justBelow = All.Where(IsJustBelowAPage).ToList();
-        var covered = justBelow.SelectMany(GetCompactAlerts).ToHashSet();
+        var covered = justBelow.SelectMany(incident => incident.Alerts).ToHashSet();
         return
         [
             .. justBelow.Select(incident => incident.Name),
             .. SelectShortest(
                 incident => incident.Length <= MaxUsualLength || PagesWithinAnHour(incident),
-                incident => GetCompactAlerts(incident).Except(covered)
+                incident => incident.Alerts.Except(covered)
             ),
         ];
     }
@@ -99,22 +101,12 @@ internal static class Incidents
             select raising.MinBy(incident => (incident.Also is not null, incident.Length))!.Name,
         ];
 
-    private static IEnumerable<string> GetCompactAlerts(AlertIncident incident) =>
-        incident.Tickets.Concat(incident.Raises.Where(IsCompactAlert)).Concat(incident.Pages ?? []);
-
-    private static bool IsJustBelowAPage(AlertIncident incident) => incident.JustBelow is { } alert && IsPage(alert);
-
-    private static bool IsCompactAlert(string alert) => Matrix.Compact.All.Any(rule => rule.ShortName == alert);
+    private static bool IsJustBelowAPage(AlertIncident incident) =>
+        incident.JustBelow is { } name && (PageTrigger.Find(name) is not null || Matrix.PageNames.Contains(name));
 
     /// <summary>DiskBroken does not count: most long incidents about tickets begin with a broken disk.</summary>
     private static bool PagesWithinAnHour(AlertIncident incident) =>
-        incident.Length <= TimeSpan.FromHours(1) && incident.Raises.Except(["DiskBroken"]).Any(IsPage);
-
-    private static bool IsPage(string alert) =>
-        AlertFiles
-            .Alerts.Single(rule => rule.Text("alert") == AlertTimeline.Prefix + alert)
-            .Map("labels")
-            .Text("severity") == "page";
+        incident.Length <= TimeSpan.FromHours(1) && incident.Pages.Except(["DiskBroken"]).Any();
 
     /// <summary>Two clusters with the same member and peer names but different faults. A rule that omits the cluster
     /// label would confuse them.</summary>
@@ -164,7 +156,7 @@ internal static class Incidents
         new(
             "the-queues-of-repairs-and-drops-grow",
             "5:00:00",
-            ["RepairQueueGrows", "DiskBroken", "AnotherDiskBroken"],
+            ["RepairQueueGrows"],
             run =>
             {
                 foreach (var i in Enumerable.Range(0, 9))
@@ -184,6 +176,7 @@ internal static class Incidents
                     SchedulersRun = true,
                     Timings = options.Timings with { RepairJob = TimeSpan.FromMinutes(40) },
                 },
+            Pages = ["DiskBroken"],
             StepSeconds = 120,
             PollSeconds = 60,
         };
@@ -228,9 +221,15 @@ internal static class Incidents
                 )
         );
 
-    private static AlertIncident Played(Scenario scenario, string often, string lasts, string[] raises) =>
-        new($"scenario-{scenario.Name}{often}", lasts, raises, run => scenario.Play(run.Cluster))
+    private static AlertIncident Played(Scenario scenario, string often, string lasts, string alerts) =>
+        new(
+            $"scenario-{scenario.Name}{often}",
+            lasts,
+            IncidentTable.ParseTickets(alerts),
+            run => scenario.Play(run.Cluster)
+        )
         {
+            Pages = IncidentTable.ParsePages(alerts),
             Shape = options => scenario.Configure(options with { FirstLeader = null }),
             PollSeconds = scenario.RepeatEvery is null ? 15 : 5, // one-time faults last for minutes
             Cause = $"{scenario.Name}{often}" switch
@@ -244,27 +243,30 @@ internal static class Incidents
             VolumeScan = scenario.Name == "volume-at-risk" ? TimeSpan.FromMinutes(1) : TimeSpan.Zero,
         };
 
-    /// <summary>Returns the alerts that a scenario raises. Faults that end within an alert's "for" duration raise
-    /// none.</summary>
-    private static string[] RaisedBy(string scenario) =>
+    /// <summary>Returns the alerts of a scenario, as incidents.txt writes them. A brief fault raises none.</summary>
+    private static string RaisedBy(string scenario) =>
         scenario switch
         {
-            "quorum-lost" => ["QuorumLost"],
-            "leader-hung" or "follower-hung" => ["MemberHangs"],
-            "disk-broken" or "disk-failing" or "repair-progress" or "repair-stalled" => ["DiskBroken"],
-            "disk-hung" => ["DiskHung"],
-            "disk-slow" => ["DiskSlow"],
-            "disk-corrupt" => ["DiskCorrupt"],
-            "repair-off" => ["DiskBroken", "RepairOffWithBrokenDisks"],
-            "disk-expired" => ["BlobnodeDown", "NoSpareHost"],
-            "member-isolated" => ["ClientsCannotWrite", "MemberIsolated"],
-            "idc-lost" => ["ClientsCannotWrite", "NoAllocatableVolumes"],
-            "host-lost" => ["BlobnodeDown", "ClientsCannotWrite", "NoAllocatableVolumes", "NoSpareHost"],
-            "space-running-out" => ["ClientsCannotWrite"],
-            "switch-ineffective" => ["TaskSwitchIneffective"],
-            "proxies-lost" => ["ProxiesDown", "ServiceOffline"],
-            "service-offline" => ["ProxiesDown", "SchedulerLeaderDown", "ServiceOffline"],
-            "volume-at-risk" => ["DiskBroken", "BrokenInTwoIdcs", "VolumeAtRisk", "VolumeOneLossLeft"],
-            _ => [],
+            "disk-broken" => "!DiskBroken",
+            "disk-corrupt" => "DiskCorrupt",
+            "disk-expired" => "BlobnodeDown NoSpareHost",
+            "disk-failing" => "!DiskBroken",
+            "disk-hung" => "!DiskHung",
+            "disk-slow" => "DiskSlow",
+            "follower-hung" => "!MemberFault",
+            "host-lost" => "!AllClientsFail !HostsDown BlobnodeDown NoSpareHost",
+            "idc-lost" => "!AllClientsFail !HostsDown",
+            "leader-hung" => "!MemberFault",
+            "member-isolated" => "!MemberFault MemberIsolated",
+            "proxies-lost" => "!SomeClientsFail ServiceOffline",
+            "quorum-lost" => "!QuorumDown",
+            "repair-off" => "!DiskBroken !RepairBlocked",
+            "repair-progress" => "!DiskBroken",
+            "repair-stalled" => "!DiskBroken",
+            "service-offline" => "!SomeClientsFail SchedulerLeaderDown ServiceOffline",
+            "space-running-out" => "!OutOfSpace",
+            "switch-ineffective" => "TaskSwitchIneffective",
+            "volume-at-risk" => "!DataAtRisk !DiskBroken VolumeOneLossLeft",
+            _ => "",
         };
 }

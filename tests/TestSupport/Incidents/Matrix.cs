@@ -2,8 +2,7 @@ using System.Collections.Concurrent;
 
 namespace ClustermgrExporter.Tests.Support;
 
-/// <summary>Simulates each incident once and caches the results. In a sweep, the classic rules also see a healthy
-/// cluster ten times as large, which must raise no alerts and must not affect those of the incident.</summary>
+/// <summary>Simulates each incident once and caches the results.</summary>
 internal static class Matrix
 {
     public const string Other = "other";
@@ -14,30 +13,26 @@ internal static class Matrix
     private static readonly ConcurrentDictionary<string, ApiAnswers> Answers = new();
     private static readonly ConcurrentDictionary<string, IncidentTranscript> Transcripts = new();
 
-    /// <summary>The shipped rules, parsed for the exporter's own evaluator. PromtoolTests compares that evaluator with
-    /// Prometheus.</summary>
-    public static AlertRules Rules { get; } =
-        AlertRules.Parse(
-            File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), AlertFiles.Rules)),
-            AlertFiles.Rules
-        );
+    /// <summary>The rules for Prometheus, parsed for the exporter's own evaluator. PromtoolTests compares that
+    /// evaluator with Prometheus.</summary>
+    public static AlertRules Rules { get; } = AlertRules.Parse(AlertFiles.Text(AlertFiles.Rules), AlertFiles.Rules);
 
-    public static AlertRules Compact { get; } =
-        AlertRules.Parse(AlertFiles.Text("alerts/clustermgr-compact.rules.yaml"), "compact");
+    /// <summary>The rules by which the exporter decides the tickets about a cluster.</summary>
+    public static AlertRules Tickets { get; } = TicketRules.Parse(AlertFiles.Text(AlertFiles.Tickets));
 
-    public static ImmutableSortedSet<string> TicketNames { get; } =
-    [
-        .. from rule in BuiltInRules.SelectClusterRules(Rules).All
-        where rule.IsAlert && rule.Traits.IsDeliveredAsTicket(Rules.GetSeverity(rule.Severity))
-        select rule.ShortName,
-    ];
+    public static IEnumerable<string> PageNames =>
+        Rules.All.Where(rule => rule.Severity == BuiltInRules.PageSeverity).Select(rule => rule.ShortName);
 
-    public static AlertTimeline CompactTimeline(AlertIncident incident) =>
-        Timelines.GetOrAdd($"{incident.Name}-compact", _ => new(() => Alone(incident).Evaluate(Compact))).Value;
+    public static IEnumerable<string> TicketNames =>
+        Tickets.All.Where(rule => rule.IsAlert).Select(rule => rule.ShortName);
 
-    /// <summary>Returns the scraped series of the incident together with those of the healthy cluster.</summary>
-    public static InputSeries Input(AlertIncident incident) =>
-        NeedsNeighbor(incident) ? Alone(incident).Beside(Well(incident)) : Alone(incident);
+    /// <summary>Returns the alerts that Prometheus raises for the incident.</summary>
+    public static AlertTimeline Timeline(AlertIncident incident) =>
+        Timelines.GetOrAdd(incident.Name, _ => new(() => Alone(incident).Evaluate(Rules))).Value;
+
+    /// <summary>Returns the scraped series of the incident, beside those of a healthy cluster ten times as large.
+    /// </summary>
+    public static InputSeries Input(AlertIncident incident) => Alone(incident).Beside(Well(incident));
 
     /// <summary>Returns the scraped series of the incident, without the healthy cluster.</summary>
     public static InputSeries Alone(AlertIncident incident) =>
@@ -84,9 +79,6 @@ internal static class Matrix
         return Transcripts[incident.Name];
     }
 
-    public static AlertTimeline Timeline(AlertIncident incident) =>
-        Timelines.GetOrAdd(incident.Name, _ => new(() => Input(incident).Evaluate(Rules))).Value;
-
     /// <summary>Returns the series of a healthy cluster with the incident's poll and scrape intervals, and at least its
     /// length.</summary>
     public static InputSeries Well(AlertIncident like)
@@ -100,13 +92,6 @@ internal static class Matrix
                     .MaxBy(other => other.Length)!;
         return HealthyInputs.GetOrAdd(longest.Name, _ => new(() => PlayHealthy(longest))).Value;
     }
-
-    /// <summary>Alerts about scraping depend on whether another cluster is scraped.</summary>
-    private static bool NeedsNeighbor(AlertIncident incident) =>
-        Sweep.IsOn
-        || !Incidents.Usual.Contains(incident.Name)
-        || Alone(incident).BeginsWithoutCluster
-        || incident.Raises.Any(alert => AlertTraits.Of(alert).NeedsPrometheus);
 
     private static InputSeries PlaySecond(AlertIncident second) =>
         IncidentRun

@@ -13,11 +13,6 @@ internal sealed class InputSeries(TimeSpan interval)
 
     public int Scrapes { get; private set; }
 
-    public bool BeginsWithoutCluster =>
-        !_runs.Any(series =>
-            series.Key.StartsWith("clustermgr_up{", StringComparison.Ordinal) && series.Value[0].Start == 0
-        );
-
     /// <summary>Appends one scrape.</summary>
     /// <param name="samples">Values keyed by series, written as name{labels}.</param>
     public void Add(IEnumerable<KeyValuePair<string, string>> samples)
@@ -163,7 +158,7 @@ internal sealed class InputSeries(TimeSpan interval)
         return AlertTimeline.Of(steps, interval, "");
     }
 
-    /// <summary>Returns the paging alerts that Prometheus would send, and the ticket that inhibits one.</summary>
+    /// <summary>Returns the paging alerts that Prometheus would send.</summary>
     public List<SentPage> GetSentPages(AlertRules rules)
     {
         var titles = new Dictionary<(string Alert, string Labels, double At), string>();
@@ -175,16 +170,14 @@ internal sealed class InputSeries(TimeSpan interval)
         );
         return
         [
-            .. timeline
-                .Firings.Where(firing => firing.Severity is "page" or "critical" || firing.Alert == "MemberStillDown")
-                .Select(page => new SentPage(
-                    page.Alert,
-                    page.Severity != "ticket" ? page.Labels : $"{page.Labels},{SentPage.Ticket}",
-                    (int)page.From.TotalSeconds,
-                    page.To < (Scrapes - 1) * interval ? (int)(page.To + interval).TotalSeconds : null,
-                    titles[(page.Alert, page.Labels, page.From.TotalSeconds)],
-                    titles[(page.Alert, page.Labels, page.To.TotalSeconds)]
-                )),
+            .. timeline.Pages.Select(page => new SentPage(
+                page.Alert,
+                page.Labels,
+                (int)page.From.TotalSeconds,
+                page.To < (Scrapes - 1) * interval ? (int)(page.To + interval).TotalSeconds : null,
+                titles[(page.Alert, page.Labels, page.From.TotalSeconds)],
+                titles[(page.Alert, page.Labels, page.To.TotalSeconds)]
+            )),
         ];
 
         void AddTitles(ClusterRuleEvaluator evaluator, Instant at)

@@ -29,19 +29,14 @@ internal sealed class IncidentBatch
         new(incidents.OrderByDescending(incident => incident.Length).Select(incident => (incident, play(incident))));
 
     /// <summary>Evaluates the rules with promtool, and returns each incident's timeline by incident name.</summary>
-    /// <param name="beside">The series of an optional healthy cluster to include.</param>
     /// <exception cref="InvalidOperationException">An alert fires that belongs to no incident.</exception>
-    public async Task<IReadOnlyDictionary<string, AlertTimeline>> PlayAsync(
-        PromtoolRules rules,
-        InputSeries? beside,
-        CancellationToken ct
-    )
+    public async Task<IReadOnlyDictionary<string, AlertTimeline>> PlayAsync(PromtoolRules rules, CancellationToken ct)
     {
         var alone = _incidents.Length == 1;
         var input = _incidents
             .Select((entry, i) => alone ? entry.Input : entry.Input.Renamed(series => Number(series, i)))
             .Aggregate((all, series) => all.Beside(series));
-        var timeline = await rules.PlayAsync(beside is null ? input : input.Beside(beside), ct);
+        var timeline = await rules.PlayAsync(input, ct);
         if (alone)
         {
             return new Dictionary<string, AlertTimeline> { [_incidents[0].Incident.Name] = timeline };
@@ -59,24 +54,13 @@ internal sealed class IncidentBatch
     public static bool StandsAlone(AlertIncident incident) =>
         incident.Also is not null
         || incident.LabelsClash is not null
-        || incident
-            .Raises.Intersect([
-                "ConfigNotLoaded",
-                "ExporterImpaired",
-                "ExporterCertificateExpires",
-                "ShardMismatch",
-                "LabelClash",
-                "ScrapeTooSlow",
-                "RulesOutdated",
-                "ExporterOutdated",
-            ])
-            .Any()
+        || incident.Tickets.Except(Matrix.TicketNames).Any()
         || incident.JustBelow
             is "RulesOutdated"
                 or "ExporterOutdated"
                 or "ExporterCertificateExpires"
                 or "ExporterImpaired"
-        || incident.Pages?.Contains("ExporterAbsent") is true
+        || incident.Pages.Contains("ExporterAbsent")
         || incident.Name.Contains("shard", StringComparison.Ordinal)
         || incident.Name.StartsWith("the-exporters-are-gone", StringComparison.Ordinal);
 

@@ -39,7 +39,7 @@ internal sealed partial record Mutant(ShippedRule Original, ShippedRule Rule, st
         {
             yield return Create(rule, wait, Halved(wait.Value));
         }
-        if (!rule.IsAlert || rule.Name == PromtoolRules.Watchdog)
+        if (!rule.IsAlert)
         {
             yield break;
         }

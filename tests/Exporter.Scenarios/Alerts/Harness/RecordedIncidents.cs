@@ -10,10 +10,10 @@ internal static class RecordedIncidents
 
     public static IReadOnlyList<string> Names { get; } = [.. Recording.Names];
 
-    /// <summary>Returns the alerts expected for a recording. In quorum-lost, the followers were down for 40 s. In
+    /// <summary>Returns the pages expected for a recording. In quorum-lost, the followers were down for 40 s. In
     /// disks-expired, too few hosts were writable for 90 s. Most other faults were too short to fire an
     /// alert.</summary>
-    public static string[] Raises(string recording) =>
+    public static string[] Pages(string recording) =>
         recording switch
         {
             // In all of these, a disk is being repaired.
@@ -29,7 +29,7 @@ internal static class RecordedIncidents
         };
 
     public static AlertTimeline Timeline(string recording) =>
-        Timelines.GetOrAdd(recording, _ => new(() => Play(recording).Evaluate(Matrix.Compact))).Value;
+        Timelines.GetOrAdd(recording, _ => new(() => Play(recording).Evaluate(Matrix.Rules))).Value;
 
     /// <summary>Replays a recording with a scrape every 5 s, because the recordings are short.</summary>
     public static InputSeries Play(string name)

@@ -67,7 +67,7 @@ internal sealed class DashboardRun(DashboardIncident incident, DashboardLayout l
     public async Task<List<string>> FindMistakesAsync(CancellationToken ct)
     {
         var input = Play();
-        var alerts = input.Evaluate(Matrix.Compact);
+        var alerts = input.Evaluate(Matrix.Rules);
         Assert.Contains($"{incident.Page}", alerts.PageNames);
         var pagedAt = alerts.Pages.Min(page => page.From);
         Assert.InRange(pagedAt, FaultAt, _fixAt - (2 * Scrape));

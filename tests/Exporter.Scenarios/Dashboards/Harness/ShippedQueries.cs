@@ -24,7 +24,7 @@ internal static partial class ShippedQueries
 
     public static HashSet<string> FindMetrics(Dictionary<string, string> queries) =>
         [
-            .. PromtoolRules.Compact.Metrics,
+            .. PromtoolRules.Shipped.Metrics,
             .. queries.Values.SelectMany(query => Regex.Matches(query, @"clustermgr_\w+")).Select(match => match.Value),
         ];
 
@@ -43,7 +43,7 @@ internal static partial class ShippedQueries
             select $"  - {{expr: {text}, eval_time: {at.TotalSeconds}s}}";
         using var folder = new TempFolder();
         var test = input.TestFile(
-            folder.Write("rules.yaml", PromtoolRules.Compact.WithoutTexts.Text),
+            folder.Write("rules.yaml", PromtoolRules.Shipped.WithoutTexts.Text),
             FindMetrics(queries),
             tests
         );

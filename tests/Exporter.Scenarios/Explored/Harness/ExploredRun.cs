@@ -8,8 +8,6 @@ internal sealed class ExploredRun
 
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
 
-    private static readonly AlertmanagerRouting Routing = AlertmanagerRouting.LoadShipped();
-
     private static readonly string[] OutageSymptoms =
         "ClusterBlind QuorumLost NoLeader MemberHangs ClientsCannotWrite ClientsCannotRead ProxiesDown".Split(' ');
 
@@ -185,10 +183,8 @@ internal sealed class ExploredRun
             // Missing history is no excuse for an alert that the exporter has already fired.
             var canKnow = _shared.Contains(name) || !(now.Seconds - _unsureAt < LongestWait);
             if (
-                For(
-                    $"only the twin: {name}",
-                    now.IsSeen && canKnow && !firing.Contains(name) && !IsInhibited(name, others)
-                ) > AlertInvariantChecker.Settling
+                For($"only the twin: {name}", now.IsSeen && canKnow && !firing.Contains(name))
+                    > AlertInvariantChecker.Settling
                 && !notDue.Contains(name)
             )
             {
@@ -199,8 +195,7 @@ internal sealed class ExploredRun
                 );
             }
             if (
-                For($"not the twin: {name}", !others.Contains(name) && !IsInhibited(name, firing))
-                    > AlertInvariantChecker.Settling
+                For($"not the twin: {name}", !others.Contains(name)) > AlertInvariantChecker.Settling
                 && !notDue.Contains(name)
             )
             {
@@ -259,13 +254,6 @@ internal sealed class ExploredRun
             _central.Break(now, "ghost Outage", "keeps firing although clients work");
         }
     }
-
-    /// <summary>Whether an Alertmanager inhibition rule suppresses the alert because of another firing alert.</summary>
-    private static bool IsInhibited(string name, HashSet<string> firing) =>
-        firing.Any(cause => Routing.Inhibits(GetLabels(cause), GetLabels(name)));
-
-    private static AlertLabels GetLabels(string name) =>
-        label => label == "alertname" ? $"Clustermgr{name.Split(' ')[0]}" : "";
 
     /// <summary>Checks that a member which the quorum needs is not reported as safe to restart or remove, and that no
     /// remediation stops it. The exporter has 30 s to notice a change.</summary>

@@ -306,7 +306,6 @@ internal sealed class SidecarSite : IDisposable
     private ExporterConfig Configure(int node, string secret) =>
         new()
         {
-            RuleSettings = new(RuleProfile.Compact, []),
             Paging = new() { SendsAlways = true },
             Clusters =
             [

@@ -32,7 +32,7 @@ public sealed class RulesBlockTests : IDisposable
     public void DirectAlertsHaveTheNamesAndLabelsThatPrometheusSends(string fault)
     {
         var incident = IncidentTable.Create([$"direct {fault}", "20:00", "", $"1:00 {fault}", ""]);
-        var scraped = Matrix.CompactTimeline(incident).Firings.Where(alert => alert.To >= TimeSpan.FromMinutes(19.5));
+        var scraped = Matrix.Timeline(incident).Firings.Where(alert => alert.To >= TimeSpan.FromMinutes(19.5));
 
         var direct = Play(Compact, 20, fault).Alerts.Where(alert => alert.IsFiring).Select(alert => alert.SentLabels);
 

@@ -1,32 +1,12 @@
 namespace ClustermgrExporter.Scenarios.Alerts;
 
-/// <summary>What the compact rules deliver.</summary>
-public sealed class CompactRulesTests
+/// <summary>Which pages the rules deliver, and for how long.</summary>
+public sealed class PageRulesTests
 {
     private const string Flapping =
         "2:00 service PROXY off z0; 3:30 service PROXY on z0; 7:00 service PROXY off z0; 8:30 service PROXY on z0; "
         + "12:00 service PROXY off z0; 13:30 service PROXY on z0; "
         + "17:00 service PROXY off z0; 18:30 service PROXY on z0";
-
-    public static TheoryData<string> Names => Incidents.Names;
-
-    [Theory]
-    [MemberData(nameof(Names))]
-    public void AnIncidentRaisesTheRecordedAlerts(string name)
-    {
-        var incident = Incidents.Named(name);
-
-        var timeline = Matrix.CompactTimeline(incident);
-
-        Assert.Equal("", timeline.Errors);
-        TimelineFile.AssertMatches($"{name}-compact", timeline);
-        if (incident.Pages is { } pages)
-        {
-            Assert.Equal(pages, timeline.PageNames);
-        }
-        Assert.Equal(incident.Tickets, timeline.TicketNames);
-        Assert.InRange(Matrix.Alone(incident).GetLongestLabel(), 1, Incident.MaxDescription);
-    }
 
     [Theory]
     [InlineData("2:00 kill 2; 2:30 start 2; 3:30 kill 3; 4:00 start 3; 5:00 kill 1; 5:30 start 1", "canary slow")]
@@ -44,7 +24,7 @@ public sealed class CompactRulesTests
         "canary"
     )]
     public void RoutineWorkPagesNobody(string steps, string settings) =>
-        Assert.Empty(Play(12, steps, settings).Evaluate(Matrix.Compact).Pages);
+        Assert.Empty(Play(12, steps, settings).Evaluate(Matrix.Rules).Pages);
 
     [Theory]
     [InlineData("kill 2 3", "prod: the quorum is lost, or there is no steady leader")]
@@ -53,7 +33,7 @@ public sealed class CompactRulesTests
     {
         var input = Play(5, $"2:00 {fault}", "").Renamed(series => series.Replace("_info{", "_dropped{"));
 
-        Assert.Equal(summary, input.GetSentPages(Matrix.Compact.Where(rule => rule.IsAlert))[0].FirstTitle);
+        Assert.Equal(summary, input.GetSentPages(Matrix.Rules.Where(rule => rule.IsAlert))[0].FirstTitle);
     }
 
     /// <param name="until">The minute by which the page must have resolved.</param>
@@ -67,22 +47,16 @@ public sealed class CompactRulesTests
     {
         var input = Play(12, $"2:00 exporter 1 test-page; {steps}", settings);
 
-        Assert.All(
-            [Matrix.Compact, Matrix.Rules],
-            rules =>
-            {
-                var page = Assert.Single(input.GetSentPages(rules), page => page.Alert == "TestPage");
-                Assert.Equal("prod: Test page: nothing is broken", page.FirstTitle);
-                Assert.InRange(page.To ?? int.MaxValue, 3 * 60, until * 60);
-            }
-        );
+        var page = Assert.Single(input.GetSentPages(Matrix.Rules), page => page.Alert == "TestPage");
+        Assert.Equal("prod: Test page: nothing is broken", page.FirstTitle);
+        Assert.InRange(page.To ?? int.MaxValue, 3 * 60, until * 60);
     }
 
     /// <summary>The other groups of the file may not run before the vote is gone.</summary>
     [Fact]
     public void TheGroupOfThePagesHoldsAPageThatHadOnlyOneVote()
     {
-        var text = AlertFiles.Text("alerts/clustermgr-compact.rules.yaml");
+        var text = AlertFiles.Text(AlertFiles.Rules);
         var group = text[..text.IndexOf("- name: clustermgr-records", StringComparison.Ordinal)];
         var input = new InputSeries(TimeSpan.FromSeconds(15));
         input.Add([new("""clustermgr_page{cluster="prod",page="disk_broken",subject="disk 5"}""", "1")]);
@@ -99,7 +73,6 @@ public sealed class CompactRulesTests
     {
         var input = Play(10, "3:00 exporter 1 blind 10.4.0.1:9500; 7:00 exporter 1 blind nothing", "canary twice");
 
-        Assert.Empty(input.Evaluate(Matrix.Compact).Pages);
         Assert.Empty(input.Evaluate(Matrix.Rules).Pages);
     }
 
@@ -109,7 +82,7 @@ public sealed class CompactRulesTests
         Assert.Equal(
             [("QuorumDown", false, null), ("MemberFault", true, null)],
             Play(16, "2:00 kill 2 3; 10:00 exporters restart", "beside")
-                .GetSentPages(Matrix.Compact)
+                .GetSentPages(Matrix.Rules)
                 .Select(page => (page.Alert, page.From > 600, page.To))
         );
 
@@ -138,8 +111,7 @@ public sealed class CompactRulesTests
     {
         var input = Play(6, "2:00-2:50 writable 0; 2:52 host 1 off; 3:00-4:00 writable 0; 3:50 host 1 on", "");
 
-        Assert.Equal("HostsDown", Assert.Single(input.GetSentPages(Matrix.Compact)).Alert);
-        Assert.Contains("Outage", input.Evaluate(Matrix.Rules).Alerts);
+        Assert.Equal("HostsDown", Assert.Single(input.GetSentPages(Matrix.Rules)).Alert);
     }
 
     [Fact]
@@ -147,10 +119,10 @@ public sealed class CompactRulesTests
     {
         var input = Play(30, Flapping, "canary");
 
-        Assert.Equal([true, true, true], input.GetSentPages(Matrix.Compact).Select(page => page.To is not null));
+        Assert.Equal([true, true, true], input.GetSentPages(Matrix.Rules).Select(page => page.To is not null));
         Assert.Equal(
             3,
-            AlertmanagerModel.Recommended.Notify(input.GetSentPages(Matrix.Compact), 1800).Count(sent => sent.IsFiring)
+            AlertmanagerModel.Recommended.Notify(input.GetSentPages(Matrix.Rules), 1800).Count(sent => sent.IsFiring)
         );
     }
 
@@ -168,12 +140,8 @@ public sealed class CompactRulesTests
     {
         var input = Play(16, $"2:00 {fault}; 6:00 exporter 1 restart; 8:00 exporters restart", settings);
 
-        var sent = Assert.Single(input.GetSentPages(Matrix.Compact));
+        var sent = Assert.Single(input.GetSentPages(Matrix.Rules));
         Assert.Equal((page, null), (sent.Alert, sent.To));
-        Assert.DoesNotContain(
-            input.GetSentPages(Matrix.Rules),
-            classic => classic is { Alert: "Outage" or "ProxiesDown" or "DiskHung" or "DiskBroken", To: not null }
-        );
     }
 
     [Theory]
@@ -183,10 +151,7 @@ public sealed class CompactRulesTests
     {
         var input = Play(5, $"2:01 {fault}", "", run => run.At("2:01", () => run.Watchers[0].Restart(hasStorage)));
 
-        Assert.All(
-            [Matrix.Compact, Matrix.Rules],
-            rules => Assert.Equal("5", Assert.Single(input.Evaluate(rules).Pages).GetLabel("disk_id"))
-        );
+        Assert.Equal("5", Assert.Single(input.Evaluate(Matrix.Rules).Pages).GetLabel("disk_id"));
     }
 
     /// <summary>The new process finds the disks healthy before its canary has shown that clients can write.</summary>
@@ -200,7 +165,7 @@ public sealed class CompactRulesTests
             run => run.At("5:15", () => run.Watchers[0].Restart(hasStorage: true))
         );
 
-        Assert.Equal(["1", "9"], input.Evaluate(Matrix.Compact).Pages.Select(page => page.GetLabel("disk_id")));
+        Assert.Equal(["1", "9"], input.Evaluate(Matrix.Rules).Pages.Select(page => page.GetLabel("disk_id")));
     }
 
     [Fact]
@@ -215,11 +180,11 @@ public sealed class CompactRulesTests
         var input = Play(12, "1:00 kill 2 3; 5:00 start 2 3", "").Beside(healthy);
 
         var timeline = input.EvaluateApart(
-            Matrix.Compact,
+            Matrix.Rules,
             (new HashSet<TimeSpan> { TimeSpan.FromMinutes(4) }, folder.Path)
         );
 
-        Assert.Equal(input.Evaluate(Matrix.Compact).Pages, timeline.Pages);
+        Assert.Equal(input.Evaluate(Matrix.Rules).Pages, timeline.Pages);
     }
 
     [Fact]
@@ -231,7 +196,7 @@ public sealed class CompactRulesTests
                     "jobs=120",
                     run => run.At("23:00", () => run.Watchers[0].Restart(hasStorage: true))
                 )
-                .Evaluate(Matrix.Compact)
+                .Evaluate(Matrix.Rules)
                 .Pages
         );
 
@@ -242,24 +207,9 @@ public sealed class CompactRulesTests
     {
         var steps = Enumerable.Range(0, disks).Select(disk => $"2:00 disk {1 + (disk * stride)} repairing");
 
-        var timeline = Play(4, string.Join("; ", steps), "hosts=12").Evaluate(Matrix.Compact);
+        var timeline = Play(4, string.Join("; ", steps), "hosts=12").Evaluate(Matrix.Rules);
 
         Assert.Equal(pages, timeline.Pages.Count(page => page.Alert == "DiskBroken"));
-    }
-
-    [Fact, Trait(Tier.Name, Tier.Sweeps)]
-    public void ADelayOfTheClassicDiskBrokenDoesNotTurnItOff()
-    {
-        var rules = new AlertRules(
-            Matrix.Rules.All.Select(rule =>
-                rule.ShortName == "DiskBroken" ? rule with { For = TimeSpan.FromMinutes(25) } : rule
-            )
-        );
-
-        Assert.Equal(
-            "DiskBroken",
-            Assert.Single(Play(30, "2:00 io 5 failing", "jobs=120").Evaluate(rules).Pages).Alert
-        );
     }
 
     [Fact]
