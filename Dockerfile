@@ -5,14 +5,11 @@ FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:10.0.401 AS build
 WORKDIR /source
 RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends clang tzdata zlib1g-dev
 COPY . .
-RUN dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter
-# Older deployments start the program from /opt, so keep a link there.
-RUN mkdir -p artifacts/opt artifacts/var-lib/clustermgr-exporter && ln -sf /usr/bin/clustermgr-exporter artifacts/opt/clustermgr-exporter
+RUN mkdir -p artifacts/var-lib/clustermgr-exporter && dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter
 
 # The final image has only the native binary and its libraries: no .NET, no shell, no package manager.
 FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
 COPY --from=build /source/artifacts/clustermgr-exporter/clustermgr-exporter /usr/bin/clustermgr-exporter
-COPY --from=build /source/artifacts/opt /opt/clustermgr-exporter
 # test-page needs the time zones of Alertmanager's time intervals.
 COPY --from=build /usr/share/zoneinfo /usr/share/zoneinfo
 # A new volume takes the owner of the directory that it is mounted on.
