@@ -4,8 +4,8 @@ local q = import 'queries/exporter.libsonnet';
 
 local overview = [
   p.tile('Alert rules', q.rulesLoaded, id=1, w=4, h=4) {
-    help: 'Whether Prometheus evaluates the compact or the classic rules. “not loaded”: nobody is notified of anything.
-      Normal: evaluated. Otherwise load the rules in this Prometheus.',
+    help: 'Whether Prometheus evaluates the alert rules. “not loaded”: nobody is notified of anything. Normal:
+      evaluated. Otherwise load the rules in this Prometheus.',
     states: [p.values([[0, 'not loaded', p.page]]), p.range(1, null, p.normal, 'evaluated')],
     thresholds: p.steps(p.unknown),
   },

@@ -38,7 +38,7 @@ local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [tot
     or 0 * max(clustermgr_intact_volume_units_left{cluster="$cluster"})
   ||| % totalOrPeak('sum without (code_mode, missing) (%s)', 'clustermgr_volumes_degraded{cluster="$cluster"}'),
 
-  // The compact rules have one alert for all tickets, so a ticket takes its name from its label.
+  // The rules have one alert for all tickets, so a ticket takes its name from its label.
   firingAlerts: |||
     1000 * max by (severity, alertname, subject, host, disk_id, member, peer, task, idc, service) (
       label_replace(

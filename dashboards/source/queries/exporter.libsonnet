@@ -26,7 +26,7 @@ common {
     local tickets = 'ExporterAbsent|StaleData|SchemaDrift|ConfigNotLoaded|ExporterImpaired|ExporterCertificateExpires';
     'alertname=~"Clustermgr(%s|MonitoringBlind|NameClash|Ticket)",ticket=~"|%s"' % [tickets, tickets],
 
-  // Both rules files record this series.
+  // The alert rules record this series.
   rulesLoaded: 'count(max(clustermgr:url)) or vector(0)',
   membersDown: |||
     count(max by (cluster, member) (clustermgr_up{cluster=~"$cluster",member=~"$member"}) == 0)
