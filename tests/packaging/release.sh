@@ -36,6 +36,9 @@ for part in Refit Serilog YamlDotNet prometheus-net.AspNetCore; do
   grep -q "\"name\": \"$part\"" "clustermgr-exporter-$version.cdx.json" || fail "$part is not listed"
 done
 
+echo "-- the rules are also found under their name of 1.12.0"
+cmp "$work/clustermgr-exporter-$version-linux-x64"/alerts/clustermgr{,-compact}.rules.yaml
+
 echo "-- what is in the archive works"
 "$work/clustermgr-exporter-$version-linux-x64/clustermgr-exporter" --config.file="$work/clustermgr-exporter-$version-linux-x64/exporter.example.yaml" --config.check
 tar -xzf "clustermgr-exporter-$version-linux-arm64.tar.gz" -C "$work"
