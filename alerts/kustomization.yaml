@@ -4,5 +4,5 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - prometheus-rule.yaml
-  # Routes and inhibitions. They need your receivers and a setting of your Alertmanager: read the file's header first.
+  # The route. It needs your receivers and a setting of your Alertmanager: read the file's header first.
   # - alertmanager-config.yaml

@@ -11,7 +11,7 @@ services:
   exporter:
     build: ../..
     image: clustermgr-exporter:1.12.0
-    command: [demo, --clusters=3, --rules.profile=compact, --web.listen-address=:19998]
+    command: [demo, --clusters=3, --web.listen-address=:19998]
     # command: [--config.file=/etc/clustermgr-exporter/exporter.yaml]
     environment:
       CLUSTERMGR_EXPORTER_WEB_EXTERNAL_URL: http://127.0.0.1:19998/ # the base URL of links in alerts

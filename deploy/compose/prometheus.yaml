@@ -7,7 +7,7 @@ global:
     docs_url: http://127.0.0.1:19998
     grafana_url: http://127.0.0.1:3000
 
-rule_files: [../../alerts/clustermgr-compact.rules.yaml]
+rule_files: [../../alerts/clustermgr.rules.yaml]
 
 alerting:
   alert_relabel_configs:

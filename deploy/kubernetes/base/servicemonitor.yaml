@@ -9,7 +9,7 @@ spec:
     matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
   endpoints:
     - port: http
-      # The rules need an interval of 30 s at most; 15 s is recommended.
+      # The rules need an interval of 60 s at most; 15 s is recommended.
       interval: 15s
       scrapeTimeout: 10s
       # Without honorLabels, target labels displace the exporter's labels cluster, endpoint and service.
