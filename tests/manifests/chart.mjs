@@ -47,6 +47,7 @@ const ofKind = (objects, ...kinds) => objects.filter((object) => kinds.includes(
 const workloads = (objects) => ofKind(objects, "Deployment", "StatefulSet");
 const alertsOf = (rules) => rules.groups.flatMap((group) => group.rules).filter((rule) => rule.alert);
 const exporterFiles = (objects) => ofKind(objects, "ConfigMap").find((map) => map.data["exporter.yaml"]).data;
+const exporterConfig = (objects) => parse(exporterFiles(objects)["exporter.yaml"])[0];
 const selects = (selector, labels) => Object.entries(selector).every(([key, value]) => labels[key] === value);
 
 // Each element of `values` is the name of a values file, or an object with values.
@@ -117,12 +118,6 @@ describe("rendered manifests", () => {
   test("custom resources fit the operator's schemas", async () => {
     assert.equal(new Set(customResources.map(({ object }) => object.kind)).size, 3);
     assert.deepEqual(await findSchemaFaults(customResources), []);
-  });
-
-  test("the chart renders with the values of 1.4.0, which --reuse-values keeps", () => {
-    const added = { ingress: null, namespaceOverride: null, extraManifests: null, image: { registry: null }, rules: { profile: null, watchdog: null, ownTicketNames: null } };
-    const site = [example("production"), example("alertmanager")];
-    assert.deepEqual(render(...site, added), render(...site, { ingress: { enabled: false }, rules: { profile: "classic", watchdog: false } }));
   });
 
   test("dashboards equal their source files", () => {
@@ -207,8 +202,8 @@ describe("rendered manifests", () => {
     assertRejected({ config: { clusters: [] } }, /config has no clusters/);
     assertRejected({ rules: { drop: ["DiskBroke"] } }, /no alert "DiskBroke"/);
     assertRejected({ rules: { set: { DiskBroken: { fr: "1m" } } } }, /DiskBroken\.fr is unknown/);
-    assertRejected({ rules: { set: { DiskBroken: { for: "15" } } } }, /DiskBroken.for/);
-    assertRejected({ rules: { set: { DiskBroken: { for: "31d" } } } }, /from 0s to 30d/);
+    assertRejected({ rules: { set: { BlobsLost: { for: "15" } } } }, /BlobsLost.for/);
+    assertRejected({ rules: { set: { BlobsLost: { for: "31d" } } } }, /from 0s to 30d/);
     assertRejected({ rules: { set: { StaleData: { seconds: "many" } } } }, /must be a number/);
     assertRejected({ rules: { drop: ["DiskBroken"] }, config: { rules_file: "own.yaml" } }, /rules_file would hide/);
     assertRejected({ alertmanagerConfig: { enabled: true } }, /receivers\.pages/);
@@ -243,35 +238,49 @@ describe("rules", () => {
 
   test("without changes, they equal the exporter's", () => assertSameAsCommand({}, []));
 
-  test("the compact rules equal the exporter's, and refuse a delay", () => {
-    assertSameAsCommand({ profile: "compact", watchdog: true, severity: { page: "p1" } }, ["--profile=compact", "--watchdog", "--severity=page=p1"]);
-    assertRejected({ rules: { profile: "compact", set: { DiskBroken: { for: "15m" } } } }, /config.paging.delays/);
+  test("by default, the chart and the kustomizations page with severity critical", () => {
+    const kustomized = ["central", "central-alerting", "sharded"].map((name) => parse(run("kubectl", ["kustomize", `deploy/kubernetes/${name}`]).stdout));
+    for (const objects of [render({ prometheusRule: { enabled: true } }), ...kustomized]) {
+      const pages = alertsOf(ofKind(objects, "PrometheusRule")[0].spec).filter((rule) => rule.labels.severity === "critical");
+      for (const name of ["ClustermgrQuorumDown", "ClustermgrDiskBroken"]) assert.ok(pages.some((rule) => rule.alert === name), name);
+    }
   });
 
-  for (const profile of ["classic", "compact"]) {
-    test(`${profile}: every threshold gives the result of rules --set, at both of its limits`, () => {
-      for (const limit of ["min", "max"]) {
-        const [set, tickets] = [{}, {}];
-        for (const { alert, key, [limit]: value } of thresholds) {
-          const single = { [alert]: { [key]: value } };
-          if (attempt(exporter, ["rules", `--profile=${profile}`, ...setFlags(single)]).status === 0) (set[alert] ??= {})[key] = value;
-          else if (/decides this ticket/.test(attempt(exporter, ["rules", `--profile=${profile}`, ...setFlags(single)]).stderr)) (tickets[alert] ??= {})[key] = value;
-          else assertRejected({ rules: { profile, set: single } }, /there is no alert|only the compact rules/);
-        }
-        const objects = render({ rules: { profile, set: { ...set, ...tickets } } });
-        run(exporter, [...mountVolumes(objects, workloads(objects)[0]).args, "--config.check"]);
-        assert.deepEqual(parse(exporterFiles(objects)["exporter.yaml"])[0].rules?.set ?? {}, tickets);
-        assert.ok(set.WritableSpaceCritical.share);
-        assertSameAsCommand({ profile, set }, [`--profile=${profile}`, ...setFlags(set)]);
-      }
-    });
-  }
+  test("a page's delay is refused", () => assertRejected({ rules: { set: { DiskBroken: { for: "15m" } } } }, /config.paging.delays/));
 
-  test("the chart rejects the thresholds that rules --set rejects", () => {
+  test("rules.watchdog gives the result of --watchdog", () =>
+    assertSameAsCommand({ watchdog: true, severity: { page: "p1" } }, ["--watchdog", "--severity=page=p1"]));
+
+  test("the receiver watchdog adds the Watchdog once, if the AlertmanagerConfig is enabled", () => {
+    const count = (values) =>
+      alertsOf(ofKind(render(example("alertmanager"), values), "PrometheusRule")[0].spec).filter((rule) => rule.alert === "ClustermgrWatchdog").length;
+    assert.equal(count({}), 1);
+    assert.equal(count({ rules: { watchdog: true } }), 1);
+    assert.equal(count({ alertmanagerConfig: { enabled: false } }), 0);
+    assert.equal(count({ alertmanagerConfig: { receivers: { watchdog: null } } }), 0);
+  });
+
+  test("every threshold gives the result of rules --set, at both of its limits", () => {
+    const delivered = alertsOf(parse(readFileSync("alerts/clustermgr.rules.yaml", "utf8"))[0]).map((rule) => rule.alert);
+    for (const limit of ["min", "max"]) {
+      const [set, tickets] = [{}, {}];
+      for (const { alert, key, [limit]: value } of thresholds) {
+        ((delivered.includes(`Clustermgr${alert}`) ? set : tickets)[alert] ??= {})[key] = value;
+      }
+      const objects = render({ rules: { set: { ...set, ...tickets } } });
+      run(exporter, [...mountVolumes(objects, workloads(objects)[0]).args, "--config.check"]);
+      assert.deepEqual(exporterConfig(objects).rules.set, tickets);
+      assert.ok(set.WritableSpaceCritical.share);
+      assertSameAsCommand({ set }, setFlags(set));
+    }
+  });
+
+  test("the chart rejects the thresholds that the exporter rejects", () => {
+    const clusters = [{ name: "test", members: ["http://127.0.0.1:1"] }];
     for (const { alert, key, min, max } of thresholds) {
       for (const value of [min * 0.99, max + 1, (min + max) / 2 + 0.001]) {
         const set = { [alert]: { [key]: value } };
-        const accepted = attempt(exporter, ["rules", ...setFlags(set)]).status === 0;
+        const accepted = attempt(exporter, [`--config.file=${writeJson({ clusters, rules: { set } })}`, "--config.check"]).status === 0;
         assert.equal(attempt("helm", templateArgs([{ rules: { set } }])).status === 0, accepted, setFlags(set)[0]);
       }
     }
@@ -279,82 +288,73 @@ describe("rules", () => {
 
   test("durations, severities, drops and links give the result of the flags", () => {
     const set = {
-      DiskBroken: { for: "90s", keep_firing_for: "36h", severity: "ticket" },
-      ClustermgrNoLeader: { for: "0s", severity: "urgent" },
-      ExpiredSurge: { share: "0.50" }, // helm --set passes a fraction as a string
+      BlobsLost: { for: "90s", keep_firing_for: "36h", severity: "ticket" },
+      ClustermgrNameClash: { for: "0s", severity: "urgent" },
+      WritableSpaceCritical: { share: "0.50" }, // helm --set passes a fraction as a string
     };
     for (const runbookUrl of ["https://wiki.example.com/cm", "https://wiki.example.com/{alert}.html"]) {
       const dashboardUrl = "https://grafana.example.com/";
       assertSameAsCommand(
-        // ClusterBlind defines the YAML anchors that other alerts use.
-        { set, severity: { page: "p1", ticket: "warning" }, drop: ["ClusterBlind", "ClustermgrTaskSwitchOff"], runbookUrl, dashboardUrl },
-        [...setFlags(set), "--severity=page=p1,ticket=warning", "--drop=ClusterBlind,TaskSwitchOff", `--runbook-url=${runbookUrl}`, `--dashboard-url=${dashboardUrl}`],
+        // QuorumDown defines the YAML anchors that other alerts use.
+        { set, severity: { page: "p1", ticket: "p3" }, drop: ["QuorumDown", "ClustermgrLabelClash"], runbookUrl, dashboardUrl },
+        [...setFlags(set), "--severity=page=p1,ticket=p3", "--drop=QuorumDown,LabelClash", `--runbook-url=${runbookUrl}`, `--dashboard-url=${dashboardUrl}`],
       );
     }
   });
 
-  test("the compact profile needs no rules file, and renames no ticket of an exporter that already sends alerts", () => {
-    const configOf = (values) => parse(exporterFiles(render(values))["exporter.yaml"])[0];
-    const rules = { profile: "compact", drop: ["TaskSwitchOff"] };
-    assert.deepEqual([configOf({ rules }).rules, configOf({ rules }).rules_file], [rules, undefined]);
-    const sending = configOf({ rules: { profile: "compact" }, config: { alerting: { alertmanagers: [{ url: "http://alertmanager:9093" }] } } });
-    assert.deepEqual([sending.rules, sending.rules_file], [undefined, "clustermgr.rules.yaml"]);
-  });
-
-  test("an older image, and rules.ownTicketNames, get a rules file instead of the block", () => {
-    const hasBlock = (values) => "rules" in parse(exporterFiles(render(values))["exporter.yaml"])[0];
-    const rules = { profile: "compact" };
-    const tags = ["1.6.0", "v1.5.0-site", "1.7.0", "1.10.0", "latest"];
-    assert.deepEqual(tags.map((tag) => hasBlock({ rules, image: { tag } })), [false, false, true, true, true]);
-    assert.equal(hasBlock({ rules: { ...rules, ownTicketNames: true }, config: { rules } }), false);
-    assertRejected({ rules: { ...rules, drop: ["MemberDown"] }, image: { tag: "1.6.0" } }, /needs an image of 1.7.0/);
-  });
-
-  test("the exporter, and not Prometheus, applies the delay of all tickets", () => {
-    const rules = { profile: "compact", set: { Ticket: { for: "1w" }, MemberDown: { for: 0 } } };
-    const config = parse(exporterFiles(render({ rules }))["exporter.yaml"])[0];
+  test("a changed ticket needs no rules file", () => {
+    const rules = { drop: ["TaskSwitchOff"] };
+    const config = exporterConfig(render({ rules }));
     assert.deepEqual([config.rules, config.rules_file], [rules, undefined]);
   });
 
-  test("with an image of 1.7, Prometheus applies that delay", () => {
-    const values = { rules: { profile: "compact", watchdog: true, set: { Ticket: { for: "1h" } } }, image: { tag: "1.7.0" } };
-    const files = exporterFiles(render(values));
-    const alerts = parse(files["clustermgr.rules.yaml"])[0].groups.flatMap((group) => group.rules);
-    assert.deepEqual(parse(files["exporter.yaml"])[0].rules, { profile: "compact" });
-    assert.equal(alerts.find((rule) => rule.alert === "ClustermgrTicket").for, "1h");
+  test("the exporter, and not Prometheus, applies the delay of all tickets", () => {
+    const rules = { set: { Ticket: { for: "1w" }, MemberDown: { for: 0 } } };
+    const config = exporterConfig(render({ rules }));
+    assert.deepEqual([config.rules, config.rules_file], [rules, undefined]);
   });
 
-  test("a change that would keep the exporter from starting is rejected", () => {
-    const changing = (set) => ({ rules: { profile: "compact", set } });
-    assertRejected(changing({ MemberDown: { severity: "critical" } }), /all tickets have the severity/);
-    assertRejected(changing({ WritableSpaceRunway: { days: 9999 } }), /must be a number/);
-    assertRejected({ rules: { profile: "classic" }, config: { rules: { profile: "compact" } } }, /may only repeat/);
+  test("a change that would keep the exporter from starting, or that Prometheus would miss, is rejected", () => {
+    assertRejected({ rules: { set: { MemberDown: { severity: "critical" } } } }, /all tickets have the severity/);
+    assertRejected({ rules: { set: { WritableSpaceRunway: { days: 9999 } } } }, /must be a number/);
+    assertRejected({ config: { rules: { drop: ["DiskBroken"] } } }, /move config.rules to rules/);
   });
 
   test("the exporter knows a renamed page severity", () => {
-    const config = parse(exporterFiles(render({ rules: { severity: { page: "p1" } } }))["exporter.yaml"])[0];
-    assert.ok(config.page_severities.includes("p1"));
+    assert.ok(exporterConfig(render({ rules: { severity: { page: "p1" } } })).page_severities.includes("p1"));
+  });
+});
+
+describe("values of 1.12.0", () => {
+  test("the compact profile and ownTicketNames: false have no effect", () => {
+    const site = [example("production"), example("alertmanager"), example("without-prometheus")];
+    const old = { rules: { profile: "compact", ownTicketNames: false }, config: { rules: { profile: "compact" } } };
+    assert.deepEqual(render(...site, old), render(...site));
+  });
+
+  test("the classic profile is refused with the upgrade step, before the names of its alerts are", () => {
+    assertRejected({ rules: { profile: "classic", drop: ["NoLeader"] } }, /severity="critical".*upgrading\.md.*--set rules\.profile=compact/);
+    assertRejected({ config: { rules: { profile: "classic" } } }, /upgrading\.md.*--set config\.rules\.profile=compact/);
+  });
+
+  test("ownTicketNames: true is refused with the upgrade step", () =>
+    assertRejected({ rules: { ownTicketNames: true } }, /ClustermgrTicket.*upgrading\.md.*--set rules\.ownTicketNames=false/));
+
+  test("an image that would run the classic rules is refused", () => {
+    for (const tag of ["1.12.0", "v1.12.1-site"]) assertRejected({ image: { tag } }, /older than 2\.0\.0/);
+    for (const tag of ["2.0.0", "11.0.0", "latest"]) render({ image: { tag } });
   });
 });
 
 describe("AlertmanagerConfig", () => {
-  const reference = parse(readFileSync("alerts/alertmanager.example.yaml", "utf8"))[0];
-
-  // Converts a route or an inhibition back to Alertmanager's format, as the operator does.
-  function toAlertmanagerFormat(object) {
-    const matcherKeys = { matchers: "matchers", sourceMatch: "source_matchers", targetMatch: "target_matchers" };
+  // Converts a route back to Alertmanager's format, as the operator does.
+  function toAlertmanagerFormat(route) {
     const convert = ([key, value]) =>
-      key in matcherKeys
-        ? [matcherKeys[key], value.map((matcher) => `${matcher.name} ${matcher.matchType} "${matcher.value}"`)]
+      key === "matchers"
+        ? [key, value.map((matcher) => `${matcher.name} ${matcher.matchType} "${matcher.value}"`)]
         : [key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), key === "routes" ? value.map(toAlertmanagerFormat) : value];
-    return Object.fromEntries(Object.entries(object).map(convert));
+    return Object.fromEntries(Object.entries(route).map(convert));
   }
-
-  test("it has all routes and inhibitions of the example", () => {
-    const { spec } = ofKind(render(example("alertmanager")), "AlertmanagerConfig")[0];
-    assert.deepEqual([toAlertmanagerFormat(spec.route)], reference.route.routes);
-    assert.deepEqual(spec.inhibitRules.map(toAlertmanagerFormat), reference.inhibit_rules);
-  });
 
   test("every alert reaches its receiver with the operator's namespace matcher and renamed severities", () => {
     const objects = render(example("alertmanager"), { rules: { severity: { page: "p1", ticket: "p3" } } });
@@ -483,7 +483,7 @@ describe("API server", () => {
   });
 
   for (const [namespace, values] of valueSets) {
-    test(`${namespace}: installs under the restricted profile, upgrades, rolls back and uninstalls`, () => {
+    test(`${namespace}: installs in a restricted namespace, upgrades, rolls back and uninstalls`, () => {
       createNamespace(namespace);
       const helm = (...args) => assert.doesNotMatch(run("helm", [...args, "-n", namespace]).stderr, /warning/i);
       const checksum = () => workloads(listObjects(namespace))[0].spec.template.metadata.annotations["checksum/config"];
@@ -522,6 +522,23 @@ describe("API server", () => {
     }
   });
 
+  test("--reuse-values refuses the defaults of 1.12.0, and upgrades with the flag that the refusal names", () => {
+    createNamespace("reuse");
+    const old = join(work, "old-chart");
+    mkdirSync(old);
+    const [defaults] = parse(readFileSync(`${chart}/values.yaml`, "utf8"));
+    Object.assign(defaults.rules, { profile: "classic", ownTicketNames: false });
+    writeFileSync(join(old, "values.yaml"), JSON.stringify(defaults));
+    writeFileSync(join(old, "Chart.yaml"), JSON.stringify({ apiVersion: "v2", name: "clustermgr-exporter", version: "1.12.0" }));
+    run("helm", ["install", "test", old, "-n", "reuse", "--set=prometheusRule.enabled=true"]);
+
+    const upgrade = ["upgrade", "test", chart, "-n", "reuse", "--reuse-values"];
+    const refused = attempt("helm", upgrade);
+    assert.notEqual(refused.status, 0);
+    const notes = run("helm", [...upgrade, .../--set \S+/.exec(refused.stderr)[0].split(" ")]).stdout;
+    assert.match(notes, /severity="critical"/);
+  });
+
   test("the values and the command of docs/deploy.md install the exporter with its rules", () => {
     const document = readFileSync("docs/deploy.md", "utf8");
     assert.ok(documentedValues[0].trimEnd().split("\n").length <= 10, "the values have more than ten lines");
@@ -536,7 +553,7 @@ describe("API server", () => {
     for (const kind of ["Deployment", "ServiceMonitor", "PrometheusRule", "AlertmanagerConfig"]) assert.ok(installed.includes(`${kind}/clustermgr-exporter`), kind);
   });
 
-  test("the kustomizations and the AlertmanagerConfig are accepted under the restricted profile", () => {
+  test("the kustomizations and the AlertmanagerConfig are accepted in a restricted namespace", () => {
     createNamespace("kustomize");
     const apply = (...args) => kubectl(["apply", "--dry-run=server", "-n", "kustomize", ...args]);
     for (const name of ["central", "central-alerting", "sharded"]) apply("-k", `deploy/kubernetes/${name}`);

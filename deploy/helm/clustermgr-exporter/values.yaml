@@ -41,12 +41,10 @@ persistence:
 # Changes to the alert rules, named like the flags of `clustermgr-exporter rules`. They apply to the PrometheusRule and
 # to the exporter, so that the status page shows the same alerts as Prometheus.
 rules:
-  profile: classic # use compact for a new site
-  watchdog: false # adds it to the compact rules
-  ownTicketNames: false # true: /api/v1/alerts names each ticket of the compact rules as the chart of 1.6.0 did
+  watchdog: false # adds an alert that always fires, for a dead man's switch
   set: {} # for example { MemberDown: { for: 15m }, WritableSpaceRunway: { days: 60 } }
   drop: [] # for example [TaskSwitchOff]
-  severity: {} # for example { page: critical, ticket: warning }
+  severity: {} # for example { page: p1, ticket: p3 }
   runbookUrl: ""
   dashboardUrl: ""
   alertLabels: {} # added to every alert
@@ -67,8 +65,8 @@ prometheusRule:
   enabled: false
   labels: {}
 
-# The Alertmanager routes that the rules of rules.profile need. Each receiver is written as in an AlertmanagerConfig,
-# without its name: { webhookConfigs: […] }. pages and tickets are required.
+# An Alertmanager route for the alerts. Each receiver is written as in an AlertmanagerConfig, without its name:
+# { webhookConfigs: […] }. pages and tickets are required. The receiver watchdog turns on rules.watchdog.
 alertmanagerConfig:
   enabled: false
   labels: {}
@@ -120,7 +118,7 @@ resources:
   requests: { cpu: 50m, memory: 64Mi }
   limits: { memory: 512Mi }
 
-# These two satisfy the pod security profile `restricted`.
+# These two satisfy the Pod Security Standard `restricted`.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1654

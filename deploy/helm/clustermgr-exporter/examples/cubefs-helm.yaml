@@ -8,4 +8,3 @@ commonLabels: { release: kube-prometheus-stack } # the name of your kube-prometh
 serviceMonitor: { enabled: true }
 prometheusRule: { enabled: true }
 dashboards: { enabled: true }
-rules: { profile: compact }

@@ -21,7 +21,6 @@ serviceMonitor: { enabled: true }
 prometheusRule: { enabled: true }
 dashboards: { enabled: true }
 rules:
-  profile: compact
   watchdog: true
   set: { DiskBroken: { severity: warning } }
   dashboardUrl: https://grafana.example.com

@@ -9,4 +9,3 @@ config:
 commonLabels: { release: kube-prometheus-stack }
 serviceMonitor: { enabled: true }
 prometheusRule: { enabled: true }
-rules: { profile: compact }

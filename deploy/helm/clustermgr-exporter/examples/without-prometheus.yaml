@@ -4,9 +4,7 @@ config:
   clusters:
     - name: prod-z0
       members: [http://10.0.0.1:9998, http://10.0.0.2:9998, http://10.0.0.3:9998]
-  rules: { profile: compact } # tickets are sent as ClustermgrTicket
   alerting:
     alertmanagers: [{ url: http://alertmanager.monitoring.svc:9093 }]
     when: always
 persistence: { enabled: true }
-rules: { profile: compact }

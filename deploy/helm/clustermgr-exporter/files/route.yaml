@@ -1,5 +1,5 @@
-# The route of the compact rules, in Alertmanager's format. Each alert name of a cluster has its own group, so that a
-# second cause opens its own incident instead of waiting for group_interval.
+# The route of the AlertmanagerConfig, in Alertmanager's format. Each alert name of a cluster has its own group, so that a
+# second cause opens its own incident instead of waiting for group_interval. Delays that it omits are those of the site.
 matchers: ['alertname =~ "Clustermgr.+"']
 receiver: clustermgr-tickets
 group_by: [alertname, cluster]

@@ -1,11 +1,5 @@
 # The thresholds that rules.set can change: the same as those of `clustermgr-exporter rules --set`, which
 # tests/manifests/chart.mjs verifies. In the alert's expression, a comment such as "# threshold: days" follows the number.
-LeaderFlapping:
-  share: { min: 0.05, max: 0.9 }
-BrokenInTwoIdcs:
-  idcs: { min: 2, max: 10, whole: true }
-ExpiredSurge:
-  share: { min: 0.01, max: 1 }
 WritableSpaceCritical:
   share: { min: 0.001, max: 0.5 }
   days: { min: 0.1, max: 30 }

@@ -1,20 +1,19 @@
-{{/* Converts a route or an inhibition from Alertmanager's format to that of an AlertmanagerConfig, which has keys in
-     camel case and matchers as objects. Arguments: the root context, and the route or inhibition. */}}
+{{/* Converts a route from Alertmanager's format to that of an AlertmanagerConfig, which has keys in camel case and
+     matchers as objects. The matcher of pages follows rules.severity.page. Arguments: the root context, and the route. */}}
 {{- define "clustermgr-exporter.toOperatorFormat" -}}
 {{- $root := first . }}
-{{- $matcherKeys := dict "matchers" "matchers" "source_matchers" "sourceMatch" "target_matchers" "targetMatch" }}
+{{- $page := ($root.Values.rules.severity).page | default "page" }}
 {{- $converted := dict }}
 {{- range $key, $value := last . }}
-  {{- if hasKey $matcherKeys $key }}
+  {{- if eq $key "matchers" }}
     {{- $matchers := list }}
     {{- range $value }}
-      {{- $matcher := include "clustermgr-exporter.renamePages" (list $root .) }}
       {{- $matchers = append $matchers (dict
-        "name" (regexFind `^\w+` $matcher)
-        "matchType" (regexFind "=~|!~|!=|=" $matcher)
-        "value" (regexReplaceAll `^\w+ *[=!~]+ *"?(.*?)"?$` $matcher "${1}")) }}
+        "name" (regexFind `^\w+` .)
+        "matchType" (regexFind "=~|!~|!=|=" .)
+        "value" (regexReplaceAll `^\w+ *[=!~]+ *"?(.*?)"?$` . "${1}" | replace "page|" (print $page "|"))) }}
     {{- end }}
-    {{- $_ := set $converted (get $matcherKeys $key) $matchers }}
+    {{- $_ := set $converted $key $matchers }}
   {{- else if eq $key "routes" }}
     {{- $routes := list }}
     {{- range $value }}

@@ -87,24 +87,6 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- include "clustermgr-exporter.extraFlag" (list . "web.route-prefix") | default (include "clustermgr-exporter.externalPath" .) | trimSuffix "/" }}
 {{- end }}
 
-{{/* Not empty if the exporter must be configured as before 1.7.0: such an image refuses to start with the block rules. */}}
-{{- define "clustermgr-exporter.isBeforeBlock" -}}
-{{- if or .Values.rules.ownTicketNames (regexMatch `^v?(0\.[0-9]+|1\.[0-6])($|[^0-9])` (print .Values.image.tag)) }}true{{ end }}
-{{- end }}
-
-{{/* Not empty if the exporter gets the block rules. The block renames the tickets that the exporter sends itself, so a
-     release with config.alerting must ask for it. */}}
-{{- define "clustermgr-exporter.writesBlock" -}}
-{{- $tickets := include "clustermgr-exporter.ticketChanges" . | fromYaml }}
-{{- $isWanted := or $tickets .Values.config.rules (not .Values.config.alerting) }}
-{{- if and (eq .Values.rules.profile "compact") $isWanted (not (include "clustermgr-exporter.isBeforeBlock" .)) }}true{{ end }}
-{{- end }}
-
-{{/* Not empty if the exporter adds the durations of the alert Ticket to those of each ticket. An image of 1.7 does not. */}}
-{{- define "clustermgr-exporter.delaysTickets" -}}
-{{- if not (regexMatch `^v?1\.7($|[^0-9])` (print .Values.image.tag)) }}{{ include "clustermgr-exporter.writesBlock" . }}{{ end }}
-{{- end }}
-
 {{/* The files of the ConfigMap. The exporter has the shipped rules built in, and needs a file only if they differ. */}}
 {{- define "clustermgr-exporter.files" -}}
 {{- $config := deepCopy .Values.config }}
@@ -118,24 +100,17 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- end }}
 {{- $files := dict }}
 {{- $rules := include "clustermgr-exporter.rules" . }}
-{{- $builtIn := "files/clustermgr.rules.yaml" }}
+{{- if omit ($config.rules | default dict) "profile" }}
+  {{- fail "move config.rules to rules, so that Prometheus gets the changes too" }}
+{{- end }}
+{{- $_ := unset $config "rules" }}
 {{- $tickets := include "clustermgr-exporter.ticketChanges" . | fromYaml }}
-{{- if and $config.rules (not (deepEqual $config.rules (dict "profile" .Values.rules.profile))) }}
-  {{- fail "config.rules may only repeat rules.profile: put your changes under rules, so that Prometheus gets them too" }}
+{{- /* The exporter adds the durations of the alert Ticket to those of each ticket. */}}
+{{- range $name, $keys := pick (.Values.rules.set | default dict) "Ticket" "ClustermgrTicket" }}
+  {{- with pick $keys "for" "keep_firing_for" }}{{ $_ := merge $tickets (dict "set" (dict $name .)) }}{{ end }}
 {{- end }}
-{{- if include "clustermgr-exporter.isBeforeBlock" . }}
-  {{- if $tickets }}{{ fail "changing a ticket needs an image of 1.7.0 or later, and rules.ownTicketNames: false" }}{{ end }}
-  {{- $_ := unset $config "rules" }}
-{{- else if include "clustermgr-exporter.writesBlock" . }}
-  {{- if include "clustermgr-exporter.delaysTickets" . }}
-    {{- range $name, $keys := pick (.Values.rules.set | default dict) "Ticket" "ClustermgrTicket" }}
-      {{- with pick $keys "for" "keep_firing_for" }}{{ $_ := merge $tickets (dict "set" (dict $name .)) }}{{ end }}
-    {{- end }}
-  {{- end }}
-  {{- $_ := set $config "rules" (merge (dict "profile" "compact") $tickets) }}
-  {{- $builtIn = "files/clustermgr-compact.rules.yaml" }}
-{{- end }}
-{{- if ne $rules (.Files.Get $builtIn | fromYaml | toYaml) }}
+{{- with $tickets }}{{ $_ := set $config "rules" . }}{{ end }}
+{{- if ne $rules (.Files.Get "files/clustermgr.rules.yaml" | fromYaml | toYaml) }}
   {{- if $config.rules_file }}
     {{- fail "config.rules_file would hide the changes in rules and alertmanagerConfig from the exporter: remove it" }}
   {{- end }}

@@ -2,26 +2,24 @@
      `clustermgr-exporter rules` with the corresponding flags. The rules are handled as data and never pass through tpl,
      so Prometheus' templates in them stay intact. */}}
 {{- define "clustermgr-exporter.rules" -}}
-{{- $file := .Files.Get "files/clustermgr.rules.yaml" | fromYaml }}
+{{- include "clustermgr-exporter.checkUpgrade" . }}
+{{- $changes := deepCopy .Values.rules }}
+{{- $text := .Files.Get "files/clustermgr.rules.yaml" }}
+{{- if or $changes.watchdog (and .Values.alertmanagerConfig.enabled (.Values.alertmanagerConfig.receivers).watchdog) }}
+  {{- /* The Watchdog is appended as text, because it uses a YAML anchor of the rules. */}}
+  {{- $text = print $text (.Files.Get "files/watchdog.yaml") }}
+{{- end }}
+{{- $file := fromYaml $text }}
 {{- if not $file.groups }}
   {{- fail "files/clustermgr.rules.yaml has no rules. It is a symbolic link: use a clone that has links, or the packaged chart" }}
 {{- end }}
-{{- $changes := deepCopy .Values.rules }}
-{{- $tickets := include "clustermgr-exporter.ticketChanges" . | fromYaml }}
-{{- /* The changes of a ticket are checked on its classic rule, which is not part of the result. */}}
-{{- $alerts := dict }}
-{{- range $name, $keys := $tickets.set }}
-  {{- if $keys.severity }}{{ fail (printf "rules.set.%s.severity: all tickets have the severity of the alert Ticket" $name) }}{{ end }}
-  {{- $short := trimPrefix "Clustermgr" $name }}
-  {{- range $file.groups }}
-    {{- range .rules }}{{ if eq (print .alert) (print "Clustermgr" $short) }}{{ $_ := set $alerts $short . }}{{ end }}{{ end }}
+
+{{- /* The changes of a ticket are checked on the exporter's rule for it, which is not part of the result. */}}
+{{- $alerts := include "clustermgr-exporter.tickets" . | fromJson }}
+{{- range $name, $keys := $changes.set }}
+  {{- if and $keys.severity (hasKey $alerts (trimPrefix "Clustermgr" $name)) }}
+    {{- fail (printf "rules.set.%s.severity: all tickets have the severity of the alert Ticket" $name) }}
   {{- end }}
-{{- end }}
-{{- range $tickets.drop }}{{ $_ := set $changes "drop" (without $changes.drop .) }}{{ end }}
-{{- if eq $changes.profile "compact" }}
-  {{- $watchdog := last (last $file.groups).rules }}
-  {{- $file = .Files.Get "files/clustermgr-compact.rules.yaml" | fromYaml }}
-  {{- if $changes.watchdog }}{{ $_ := set (last $file.groups) "rules" (append (last $file.groups).rules $watchdog) }}{{ end }}
 {{- end }}
 {{- $severities := $changes.severity | default dict }}
 {{- $thresholds := .Files.Get "files/thresholds.yaml" | fromYaml }}
@@ -34,9 +32,8 @@
 
 {{- range $file.groups }}
   {{- range $rule := .rules }}
-    {{- $_ := set $rule "expr" (include "clustermgr-exporter.renamePages" (list $ $rule.expr)) }}
     {{- if $rule.alert }}
-      {{- $_ = set $alerts (trimPrefix "Clustermgr" $rule.alert) $rule }}
+      {{- $_ := set $alerts (trimPrefix "Clustermgr" $rule.alert) $rule }}
       {{- $_ = set $rule.labels "severity" (get $severities (get (dict "critical" "page" "warning" "ticket") $rule.labels.severity | default $rule.labels.severity) | default $rule.labels.severity) }}
       {{- $_ = merge $rule.labels $alertLabels }}
       {{- include "clustermgr-exporter.setLinks" (list $rule.annotations $changes) }}
@@ -55,15 +52,13 @@
   {{- $known := get $thresholds (trimPrefix "Clustermgr" $name) | default dict }}
   {{- range $key, $value := $settings }}
     {{- $path := printf "rules.set.%s.%s" $name $key }}
-    {{- if and (eq $key "for") (contains "clustermgr_page{page=" $rule.expr) (eq $changes.profile "compact") }}
+    {{- if and (eq $key "for") (contains "clustermgr_page{page=" $rule.expr) }}
       {{- fail (printf "%s: the exporter decides when this pages; set config.paging.delays" $path) }}
     {{- else if and (eq $key "for") (eq $rule.alert "ClustermgrCommitWentBack") (ge (include "clustermgr-exporter.milliseconds" $value | int64) 3600000) }}
       {{- fail (printf "%s: the alert compares with the last hour, and would never fire" $path) }}
     {{- else if has $key (list "for" "keep_firing_for") }}
       {{- $duration := include "clustermgr-exporter.duration" (list $path $value) }}
-      {{- if not (and (eq $rule.alert "ClustermgrTicket") (include "clustermgr-exporter.delaysTickets" $)) }}
-        {{- $_ := set $rule $key $duration }}
-      {{- end }}
+      {{- if ne $rule.alert "ClustermgrTicket" }}{{ $_ := set $rule $key $duration }}{{ end }}
     {{- else if eq $key "severity" }}
       {{- $_ := set $rule.labels "severity" (get $severities $value | default $value) }}
     {{- else if hasKey $known $key }}
@@ -89,38 +84,30 @@
 {{- toYaml $file }}
 {{- end }}
 
-{{/* The entries of rules.set and rules.drop that name a ticket of the compact profile. The exporter decides those. */}}
+{{/* The rules of the tickets that the exporter decides, by their short names, as JSON. */}}
+{{- define "clustermgr-exporter.tickets" -}}
+{{- $tickets := dict }}
+{{- range (.Files.Get "files/tickets.yaml" | fromYaml).groups }}
+  {{- range .rules }}{{ if .alert }}{{ $_ := set $tickets (trimPrefix "Clustermgr" .alert) . }}{{ end }}{{ end }}
+{{- end }}
+{{- toJson $tickets }}
+{{- end }}
+
+{{/* The entries of rules.set and rules.drop that name a ticket which the exporter decides. */}}
 {{- define "clustermgr-exporter.ticketChanges" -}}
-{{- $compact := .Files.Get "files/clustermgr-compact.rules.yaml" }}
-{{- $names := list "SchedulerLeaderDown" }}
-{{- range (.Files.Get "files/clustermgr.rules.yaml" | fromYaml).groups }}
-  {{- range .rules }}
-    {{- if and .alert (eq .labels.severity "ticket") (not (contains (printf "alert: %s\n" .alert) $compact)) }}
-      {{- $names = append $names (trimPrefix "Clustermgr" .alert) }}
-    {{- end }}
+{{- $tickets := include "clustermgr-exporter.tickets" . | fromJson }}
+{{- $changes := dict }}
+{{- range $name, $keys := .Values.rules.set }}
+  {{- if hasKey $tickets (trimPrefix "Clustermgr" $name) }}
+    {{- $_ := merge $changes (dict "set" (dict $name $keys)) }}
   {{- end }}
 {{- end }}
-{{- $names = without $names "AnotherDiskBroken" "MemberStillDown" "ScrapeTooSlow" }}
-{{- $changes := dict }}
-{{- if eq .Values.rules.profile "compact" }}
-  {{- range $name, $keys := .Values.rules.set }}
-    {{- if has (trimPrefix "Clustermgr" $name) $names }}
-      {{- $_ := merge $changes (dict "set" (dict $name $keys)) }}
-    {{- end }}
-  {{- end }}
-  {{- range .Values.rules.drop }}
-    {{- if has (trimPrefix "Clustermgr" .) $names }}
-      {{- $_ := set $changes "drop" (append ($changes.drop | default list) (trimPrefix "Clustermgr" .) | uniq) }}
-    {{- end }}
+{{- range .Values.rules.drop }}
+  {{- if hasKey $tickets (trimPrefix "Clustermgr" .) }}
+    {{- $_ := set $changes "drop" (append ($changes.drop | default list) (trimPrefix "Clustermgr" .) | uniq) }}
   {{- end }}
 {{- end }}
 {{- toYaml $changes }}
-{{- end }}
-
-{{/* Makes the matchers that select pages by severity, in a query or a route, follow rules.severity.page. */}}
-{{- define "clustermgr-exporter.renamePages" -}}
-{{- $page := (first .).Values.rules.severity.page | default "page" }}
-{{- regexReplaceAll `(severity ?=~ ?")page\|` (last .) (printf "${1}%s|" $page) }}
 {{- end }}
 
 {{/* Points the annotations of one alert to rules.runbookUrl and rules.dashboardUrl. */}}
@@ -163,9 +150,6 @@
   {{- fail (printf "%s must be a %s from %s to %s" $path $kind (toJson $threshold.min) (toJson $threshold.max)) }}
 {{- end }}
 {{- $pattern := printf `[0-9.]+( # threshold: %s\b)` (splitList "." $path | last) }}
-{{- if ne (len (regexFindAll $pattern $rule.expr -1)) 1 }}
-  {{- fail (printf "%s: only the compact rules have this threshold; set rules.profile to compact" $path) }}
-{{- end }}
 {{- $_ := set $rule "expr" (regexReplaceAll $pattern $rule.expr (printf "%s${1}" (toJson $number))) }}
 {{- end }}
 

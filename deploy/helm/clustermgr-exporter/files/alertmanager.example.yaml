@@ -1,1 +1,0 @@
-../../../../alerts/alertmanager.example.yaml

@@ -1,1 +1,0 @@
-../../../../alerts/clustermgr-compact.rules.yaml

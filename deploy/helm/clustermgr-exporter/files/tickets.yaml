@@ -1,0 +1,1 @@
+../../../../alerts/source/tickets.yaml

@@ -1,0 +1,1 @@
+../../../../alerts/source/watchdog.yaml
