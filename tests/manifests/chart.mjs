@@ -303,9 +303,8 @@ describe("rules", () => {
   });
 
   test("a changed ticket needs no rules file", () => {
-    const rules = { drop: ["TaskSwitchOff"] };
-    const config = exporterConfig(render({ rules }));
-    assert.deepEqual([config.rules, config.rules_file], [rules, undefined]);
+    const config = exporterConfig(render({ rules: { drop: ["TaskSwitchOff", "ClustermgrDiskSlow"] } }));
+    assert.deepEqual([config.rules, config.rules_file], [{ drop: ["TaskSwitchOff", "DiskSlow"] }, undefined]);
   });
 
   test("the exporter, and not Prometheus, applies the delay of all tickets", () => {
