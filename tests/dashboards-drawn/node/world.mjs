@@ -61,8 +61,6 @@ export class World {
       );
       return hosts.every(Boolean) && hosts;
     });
-    // The exporter decides the tickets, with the classic rules.
-    const tickets = this.#write('tickets.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr.rules.yaml`, 'utf8')));
     const configure = (isOwn) => this.#write(
       `exporter-${isOwn}.yaml`,
       [
@@ -73,7 +71,7 @@ export class World {
         'service_interval: 2s',
         'scheduler_interval: 2s',
         'volume_scan_interval: 1m',
-        `rules_file: ${tickets}`,
+        `rules: { set: ${JSON.stringify(scaledTickets())} }`,
         'paging: { delays: { cluster_blind: 2s, quorum_lost: 1s } }',
         'clusters:',
         ...clusters.flatMap(({ name, config, canary, hasOwnExporter = false }, i) => hasOwnExporter !== isOwn ? [] : [
@@ -87,7 +85,7 @@ export class World {
     );
     this.#run(Program, [`--config.file=${configure(false)}`, `--web.listen-address=${this.exporter}`]);
     this.#own = this.#run(Program, [`--config.file=${configure(true)}`, `--web.listen-address=127.0.0.1:${ownPort}`]);
-    const rules = this.#write('rules.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr-compact.rules.yaml`, 'utf8')));
+    const rules = this.#write('rules.yaml', scaled(readFileSync(`${Repository}alerts/clustermgr.rules.yaml`, 'utf8')));
     const prometheus = this.#write(
       'prometheus.yaml',
       [
@@ -177,6 +175,18 @@ function scaled(rules) {
     .replace(/^ +interval: \d+[sm]\n/gm, '');
   if (found < 10) throw new Error(`only ${found} times found in the rules`);
   return text;
+}
+
+/** Returns the exporter's rules.set that shortens the durations of the tickets, which the exporter decides. */
+function scaledTickets() {
+  const set = {};
+  const rules = scaled(readFileSync(`${Repository}alerts/source/tickets.yaml`, 'utf8'));
+  for (const rule of rules.split(/^ *- alert: /m).slice(1)) {
+    for (const [, key, duration] of rule.matchAll(/^ *(for|keep_firing_for): *(\d+ms)$/gm)) {
+      (set[rule.match(/^\w+/)[0]] ??= {})[key] = duration;
+    }
+  }
+  return set;
 }
 
 /** Polls until the condition holds, and prints its description if the wait is long. */
