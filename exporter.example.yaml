@@ -141,7 +141,8 @@ clusters:
 #    proxy_auth: { username: exporter, password_file: secrets/proxy }
 #    timeout: 10s
 #  # When to send alerts: always, or unscraped (only while /metrics has not been scraped for unscraped_after).
-#  when: unscraped
+#  # Use unscraped only if the Prometheus that scrapes this exporter has its rules.
+#  when: always
 #  unscraped_after: 2m
 #  # The external labels of your Prometheus, so that Alertmanager deduplicates the alerts of both senders. The
 #  # Prometheus Operator adds the label "prometheus" with the value NAMESPACE/NAME.

@@ -18,6 +18,9 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
 
     public string? Tenant { get; init; }
 
+    /// <summary>Whether nobody has named this exporter. It may watch other clusters under the same names.</summary>
+    public bool IsGuessed { get; init; }
+
     public static ExporterAddress? Parse(string text, out string error)
     {
         var socket = text.StartsWith(Unix, StringComparison.Ordinal) ? text[Unix.Length..] : null;

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Documents;
@@ -34,6 +35,24 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
             ct
         );
 
+    /// <summary>Returns the reports on those of the clusters that the exporter polls. Several come in one request:
+    /// hundreds of requests would exceed its rate limit.</summary>
+    public async Task<IEnumerable<ApiClusterResponse>> GetReportsAsync(HashSet<string> names, CancellationToken ct)
+    {
+        try
+        {
+            var pages =
+                names.Count == 1
+                    ? [await GetClusterAsync(names.Single(), ApiEndpoints.Report, ct)]
+                    : (await GetClustersAsync(withReports: true, ct)).Reports ?? [];
+            return pages.Where(page => page.Report is { } report && names.Contains(report.Cluster));
+        }
+        catch (ExporterException e) when (e.Status == HttpStatusCode.NotFound)
+        {
+            return [];
+        }
+    }
+
     public Task<IncidentList> GetIncidentsAsync(string query, CancellationToken ct) =>
         GetAsync($"{ApiEndpoints.Incidents}?{query}", HistoryJson.Default.IncidentList, ct);
 
@@ -45,6 +64,23 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
 
     public Task RaiseTestPageAsync(string cluster, Guid id, CancellationToken ct) =>
         SendAsync(HttpMethod.Put, $"{WebPaths.TestPage}?cluster={Uri.EscapeDataString(cluster)}&id={id:N}", ct);
+
+    /// <summary>Refuses an exporter that nobody has named, if it polls other members under a cluster's name.</summary>
+    public async Task CheckMembersAsync(IEnumerable<ClusterConfig> clusters, CancellationToken ct)
+    {
+        if (!address.IsGuessed || !clusters.Any())
+        {
+            return;
+        }
+        var names = (await GetClustersAsync(withReports: false, ct)).Clusters.Select(watched => watched.Name);
+        if (
+            clusters.IntersectBy(names, cluster => cluster.Name).FirstOrDefault() is { } cluster
+            && !(await GetClusterAsync(cluster.Name, "", ct)).Facts.Polls(cluster)
+        )
+        {
+            throw new ExporterException($"the exporter at {address.Url} watches other members as {cluster.Name}");
+        }
+    }
 
     public void Dispose() => _http.Dispose();
 
@@ -123,7 +159,11 @@ internal sealed record ApiCluster(
     ApiIncident[] Incidents,
     ApiService[]? Services = null,
     ApiNodeType[]? NodeTypes = null
-);
+)
+{
+    public bool Polls(ClusterConfig cluster) =>
+        MemberList.IntersectBy(cluster.Members.Select(member => member.Address), member => member.Address).Any();
+}
 
 internal sealed record ApiNodeType(string NodeType, ApiIdc[] Idcs);
 

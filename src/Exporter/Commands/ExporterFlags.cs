@@ -1,4 +1,6 @@
+using Clustermgr.Admin;
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Commands;
@@ -12,9 +14,11 @@ internal sealed class ExporterFlags(
 {
     public const string Name = "--exporter";
 
+    public const string Default = $"(default: links.exporter, else {ExporterAddress.DefaultUrl})";
+
     private const string ForCommands =
         "Running exporter (URL, unix:/path, or none) that knows a sidecar's peers and how long a host has been down "
-        + $"(default: links.exporter of the configuration file, else {ExporterAddress.DefaultUrl})";
+        + Default;
 
     private readonly Option<string> _url = Flag.Text(
         $"--{server}=URL",
@@ -38,8 +42,17 @@ internal sealed class ExporterFlags(
 
     private bool HasTenants { get; } = server != "exporter";
 
-    /// <summary>Returns the exporter's address, or null if there is none or the flag is "none".</summary>
-    /// <param name="fallback">The URL to use if --exporter is not given.</param>
+    /// <summary>Finds the running exporter: by the flag, by the configuration, or else on this host.</summary>
+    public ExporterAddress? Find(FlagValues values, ExporterConfig? config, AdminSession session) =>
+        Read(values, config?.Links.Exporter ?? session.LocalExporter) is { } found
+            ? found with
+            {
+                IsGuessed = values.Text(_url) is null && config?.Links.Exporter is null,
+            }
+            : null;
+
+    /// <summary>Returns the server's address, or null if there is none or the flag is "none".</summary>
+    /// <param name="fallback">The URL to use if the flag is not given.</param>
     public ExporterAddress? Read(FlagValues values, Uri? fallback)
     {
         var login = _login.Read(values);

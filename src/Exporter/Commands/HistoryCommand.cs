@@ -1,4 +1,5 @@
 using Clustermgr.Admin;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.History;
@@ -22,9 +23,7 @@ internal static class HistoryCommand
             "--since=DURATION",
             "How far back to list, up to 30d (default: 7d). Example: --since=12h"
         );
-        var exporter = new ExporterFlags(
-            $"Running exporter, by URL or unix:/path (default: links.exporter, else {ExporterAddress.DefaultUrl})"
-        );
+        var exporter = new ExporterFlags($"Running exporter, by URL or unix:/path {ExporterFlags.Default}");
         var file = Flag.Text("--config.file=FILE", "Configuration whose links.exporter names the running exporter.");
         var output = OutputFlag.Create();
         return new CliCommand(
@@ -49,8 +48,8 @@ internal static class HistoryCommand
                     : $"since={span}";
                 var loaded = values.Given(file) is { } path ? ConfigLoader.Load(path.Text, values.Environment) : null;
                 values.Errors.AddRange(loaded?.Errors ?? []);
-                var address = exporter.Read(values, loaded?.Config?.Links.Exporter ?? new(ExporterAddress.DefaultUrl));
-                if (exporter.IsNone(values))
+                var address = exporter.Find(values, loaded?.Config, session);
+                if (address is null && values.Errors.Count == 0)
                 {
                     values.Errors.Add($"only a running exporter has a history; give {ExporterFlags.Name}=URL");
                 }
@@ -62,13 +61,14 @@ internal static class HistoryCommand
                             )
                     : incidentId is not null ? list => string.Concat(list.Incidents.Select(IncidentMarkdown.Format))
                     : list => FormatTable(list, span);
-                return ct => RunAsync(address!, query, format, session, ct);
+                return ct => RunAsync(address!, loaded?.Config?.Clusters ?? [], query, format, session, ct);
             }
         );
     }
 
     private static async Task<int> RunAsync(
         ExporterAddress exporter,
+        ImmutableArray<ClusterConfig> clusters,
         string query,
         Func<IncidentList, string> format,
         AdminSession session,
@@ -78,6 +78,7 @@ internal static class HistoryCommand
         using var client = new ExporterClient(exporter, RequestTimeout, session.CreateExporterTransport?.Invoke());
         try
         {
+            await client.CheckMembersAsync(clusters, ct);
             session.Out.Write(format(await client.GetIncidentsAsync(query, ct)));
             return ExitCodes.Done;
         }

@@ -32,7 +32,7 @@ internal static partial class RunbookCommand
             ["en", "zh"]
         );
         var clusters = new ClusterFlags();
-        var exporters = new ExporterFlags("Running exporter that knows a sidecar's peers (default: none)");
+        var exporters = new ExporterFlags($"Running exporter that knows a sidecar's peers {ExporterFlags.Default}");
         return new CliCommand(
             "runbook",
             """
@@ -58,7 +58,8 @@ internal static partial class RunbookCommand
                     var hint = WordSuggestion.Hint(GetName(title), [.. entries.Value.Keys.Select(GetName)]);
                     values.Errors.Add($"there is no alert {Quoted.From(requested)}{hint}");
                 }
-                var exporter = new ExporterQuery(exporters.Read(values, null), session);
+                // Only an error of these flags stops the command: a runbook is needed also with a broken file.
+                _ = exporters.Read(values, null);
                 return async ct =>
                 {
                     if (requested.Length == 0)
@@ -74,7 +75,9 @@ internal static partial class RunbookCommand
                     var entry = AddOperations(RunbookText.GetEntries(RunbookText.Read(isChinese))[title]);
                     if (clusters.AreGiven(values))
                     {
-                        entry = await FillAsync(entry, clusters.Load(values), exporter, session, ct);
+                        var loaded = clusters.Load(values);
+                        var exporter = new ExporterQuery(exporters.Find(values, loaded.Config, session), session);
+                        entry = await FillAsync(entry, loaded, exporter, session, ct);
                     }
                     session.Out.Write(ToPlainText(entry));
                     return ExitCodes.Done;

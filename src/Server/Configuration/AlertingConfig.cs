@@ -6,8 +6,7 @@ internal sealed record AlertingConfig
 {
     public required ImmutableArray<AlertmanagerConfig> Alertmanagers { get; init; }
 
-    /// <summary>True for "when: always". Otherwise alerts are sent only while the exporter is not being
-    /// scraped.</summary>
+    /// <summary>False to send alerts only while the exporter is not being scraped.</summary>
     public bool SendAlways { get; init; }
 
     /// <summary>The exporter starts sending alerts after this long without a scrape.</summary>

@@ -19,7 +19,7 @@ internal sealed partial class AlertingReader(ConfigContext context)
         return defaults with
         {
             Alertmanagers = ReadAlertmanagers(section),
-            SendAlways = section.Parse("when", ParseIsAlways),
+            SendAlways = section.Parse("when", ParseIsAlways) ?? !section.Has("unscraped_after"),
             UnscrapedAfter = section.DurationOrOff("unscraped_after") ?? defaults.UnscrapedAfter,
             ExternalLabels = ReadExternalLabels(section),
             Relabelings = RelabelReader.Read(section),
@@ -56,7 +56,7 @@ internal sealed partial class AlertingReader(ConfigContext context)
     [GeneratedRegex(@"\$\$|\$\{(?<name>[A-Za-z_]\w*)\}|\$(?<name>[A-Za-z_]\w*)")]
     private static partial Regex Variable();
 
-    private static bool ParseIsAlways(string when, out string error)
+    private static bool? ParseIsAlways(string when, out string error)
     {
         error = when is "unscraped" or "always"
             ? ""

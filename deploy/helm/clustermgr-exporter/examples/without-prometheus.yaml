@@ -6,5 +6,4 @@ config:
       members: [http://10.0.0.1:9998, http://10.0.0.2:9998, http://10.0.0.3:9998]
   alerting:
     alertmanagers: [{ url: http://alertmanager.monitoring.svc:9093 }]
-    when: always
 persistence: { enabled: true }

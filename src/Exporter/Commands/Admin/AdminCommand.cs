@@ -33,7 +33,7 @@ internal static class AdminCommand
                 var show = read(values);
                 var json = output.Json(values);
                 var loaded = clusters.LoadOne(values);
-                var exporter = exporters.Read(values, loaded.Config?.Links.Exporter ?? session.LocalExporter);
+                var exporter = exporters.Find(values, loaded.Config, session);
                 return ct => RunAsync(session, loaded, exporter, ShowAsync, ct);
 
                 async Task<int> ShowAsync(ClusterView view, CancellationToken ct)

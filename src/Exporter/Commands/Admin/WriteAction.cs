@@ -27,7 +27,7 @@ internal sealed class WriteAction
         _options = flags.Read(values);
         _isJson = flags.Json(values);
         _loaded = flags.Clusters.LoadOne(values);
-        _exporter = flags.Exporters.Read(values, _loaded.Config?.Links.Exporter ?? session.LocalExporter);
+        _exporter = flags.Exporters.Find(values, _loaded.Config, session);
         if (_isJson)
         {
             // Errors and warnings about the command line go into the JSON document too.

@@ -32,7 +32,7 @@ internal static class DoctorCommand
             (values, session) =>
             {
                 var loaded = clusters.Load(values);
-                var site = siteFlags.Read(values, loaded);
+                var site = siteFlags.Read(values, loaded, session);
                 var checks = new CheckList(session, output.Json(values));
                 return async ct =>
                 {
@@ -68,7 +68,7 @@ internal static class DoctorCommand
         );
         var status = site.Exporter is null
             ? null
-            : await ExporterChecks.RunAsync(site.Exporter, reports, checks, session, ct);
+            : await ExporterChecks.RunAsync(site.Exporter, config, reports, checks, session, ct);
 
         AlertSetup? alerts = null;
         using var store = site.ConnectStore();
@@ -93,7 +93,12 @@ internal static class DoctorCommand
                 );
             }
         });
-        alerts ??= AlertSetup.FromConfig(config, loaded.Alerting);
+        var direct = AlertSetup.FromConfig(config, loaded.Alerting);
+        if (alerts is { Pages: [_, ..], Alertmanagers: [_, ..] } && loaded.Alerting is { SendAlways: true })
+        {
+            checks.Add(config.Clusters.Take(1).Select(cluster => CheckSenders(direct, alerts, cluster.Name)));
+        }
+        alerts ??= direct;
         checks.Add(status is null ? [] : [CheckLinks(status, alerts)]);
 
         var addresses = await AlertmanagerChecks.CountAddressesAsync(loaded.Alerting, alerts, ct);
@@ -118,6 +123,15 @@ internal static class DoctorCommand
             : certificate.Validity.ExpiresSoon(now) ? Check.Warn("certificate", detail, "renew it")
             : Check.Ok("certificate", detail);
     }
+
+    private static Check CheckSenders(AlertSetup direct, AlertSetup ofPrometheus, string cluster) =>
+        direct.FindDifferentLabels(ofPrometheus, cluster) is [_, ..] labels
+            ? Check.Fail(
+                "senders",
+                $"Prometheus and the exporter both send each page, with other values of {Check.List(labels)}",
+                "set alerting.when: unscraped, or give alerting.external_labels the labels of Prometheus"
+            )
+            : Check.Ok("senders", "Prometheus and the exporter send the same labels, so each page arrives once");
 
     private static Check CheckLinks(ExporterDocument status, AlertSetup alerts) =>
         !alerts.LinksToExporter ? Check.Ok("links", "alerts link to your own runbooks and dashboards")

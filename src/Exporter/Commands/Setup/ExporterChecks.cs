@@ -1,4 +1,5 @@
 using Clustermgr.Admin;
+using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Commands.Status;
@@ -23,6 +24,7 @@ internal static class ExporterChecks
     /// <returns>Null if the exporter cannot be read.</returns>
     public static async Task<ExporterDocument?> RunAsync(
         ExporterAddress exporter,
+        ExporterConfig config,
         List<StatusReport> reports,
         CheckList checks,
         AdminSession session,
@@ -32,6 +34,7 @@ internal static class ExporterChecks
         using var client = Connect(exporter, session);
         try
         {
+            await client.CheckMembersAsync(config.Clusters, ct);
             var status = await client.GetExporterAsync(ct);
             var watched = (await client.GetClustersAsync(withReports: false, ct)).Clusters;
             var difference = status.ReloadFailed

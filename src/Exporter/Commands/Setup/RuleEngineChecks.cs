@@ -30,9 +30,11 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
         checks.Add(new LoadedRules(rules, config, loaded.File).Judge(version));
         var alertmanagers = await engine.GetAlertmanagersAsync(ct);
         checks.Add(alertmanagers is [] ? NoAlertmanager : await CheckNotificationsAsync());
-        var external = (
-            (await engine.GetConfigAsync(ct))?.Find("global")?.Find("external_labels")?.Entries ?? []
-        ).ToDictionary(label => label.Key.Text, label => label.Value.Text);
+        var settings = await engine.GetConfigAsync(ct);
+        var external = (settings?.Find("global")?.Find("external_labels")?.Entries ?? []).ToDictionary(
+            label => label.Key.Text,
+            label => label.Value.Text
+        );
         var pages = LoadedRules.FindPages(rules, config);
         return new(
             pages.ConvertAll(rule =>
@@ -51,17 +53,26 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
                         $"{rule["annotations"]}".Contains("clustermgr:url", StringComparison.Ordinal)
                     )
                 )
-        );
+        )
+        {
+            Relabelings =
+                settings?.Find("alerting") is { } node && ConfigSection.Open(node, "", new("")) is { } alerting
+                    ? RelabelReader.Read(alerting)
+                    : [],
+        };
     }
 
-    /// <summary>The counters run since the engine started, so some errors among many attempts may be old.</summary>
+    /// <summary>The counters run since the engine started, so errors may be old, unless every attempt has
+    /// failed.</summary>
     private async Task<Check> CheckNotificationsAsync()
     {
         const string Link = "notifications";
+        var metrics = await engine.GetMetricsAsync(ct) ?? "";
+        var attempted = CountsRequests().IsMatch(metrics) ? "latency_seconds_count" : "sent_total";
         var counters = Counter()
-            .Matches(await engine.GetMetricsAsync(ct) ?? "")
+            .Matches(metrics)
             .GroupBy(line => line.Groups["url"].Value)
-            .Select(same => (Url: same.Key, Errors: Sum(same, isError: true), Attempts: Sum(same, isError: false)))
+            .Select(same => (Url: same.Key, Errors: Sum(same, "errors_total"), Attempts: Sum(same, attempted)))
             .Where(counter => counter.Attempts + counter.Errors > 0)
             .ToList();
         if (counters.Count == 0)
@@ -78,18 +89,21 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
             ? Check.Fail(Link, $"the rule engine cannot send alerts to {url}", FixNotifications)
             : Check.Warn(Link, $"{errors} to {url} have failed since the start", "send a test page");
 
-        static double Sum(IEnumerable<Match> lines, bool isError) =>
+        static double Sum(IEnumerable<Match> lines, string counter) =>
             lines
-                .Where(line => line.Groups["error"].Success == isError)
+                .Where(line => line.Groups["counter"].Value == counter)
                 .Sum(line => double.Parse(line.Groups["value"].Value, CultureInfo.InvariantCulture));
     }
 
     /// <summary>The attempts and errors for each Alertmanager, in the metrics of Prometheus and of vmalert.</summary>
     [GeneratedRegex(
-        "^(prometheus_notifications_latency_seconds_count|vmalert_alerts_sent_total"
-            + "|(?<error>prometheus_notifications_errors_total|vmalert_alerts_send_errors_total))"
+        "^(prometheus_notifications|vmalert_alerts(_send)?)_(?<counter>latency_seconds_count|sent_total|errors_total)"
             + """\{\w+="(?<url>[^"\\]*)"\} (?<value>[0-9.e+]+)$""",
         RegexOptions.Multiline
     )]
     private static partial Regex Counter();
+
+    /// <summary>Prometheus before 3.1 counts the requests that failed. Later versions count their alerts.</summary>
+    [GeneratedRegex("""^prometheus_build_info\{.*\bversion="(2|3\.0)\.""", RegexOptions.Multiline)]
+    private static partial Regex CountsRequests();
 }

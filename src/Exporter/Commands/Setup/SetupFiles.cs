@@ -66,13 +66,7 @@ internal sealed record SetupFiles(
             ]
             :
             [
-                (
-                    "exporter.yaml",
-                    Join([
-                        .. RenderCluster(),
-                        $"links: {{ exporter: {ExporterAddress.DefaultUrl} }} # commands such as status ask it",
-                    ])
-                ),
+                ("exporter.yaml", Join([.. RenderCluster()])),
                 ("scrape-job.yaml", ScrapeJob),
                 (RulesFile, BuiltInRules.Read()),
                 .. DashboardsCommand

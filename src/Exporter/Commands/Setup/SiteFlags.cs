@@ -1,3 +1,4 @@
+using Clustermgr.Admin;
 using Clustermgr.Client;
 using Clustermgr.Collection;
 using ClustermgrExporter.Alerting.Sending;
@@ -8,9 +9,7 @@ namespace ClustermgrExporter.Commands.Setup;
 /// <summary>The addresses of the servers between a cluster and the pager, for doctor and test-page.</summary>
 internal sealed class SiteFlags
 {
-    private readonly ExporterFlags _exporter = new(
-        $"Running exporter (default: links.exporter, else {ExporterAddress.DefaultUrl})"
-    );
+    private readonly ExporterFlags _exporter = new($"Running exporter {ExporterFlags.Default}");
 
     private readonly ExporterFlags _prometheus = new(
         "Prometheus, or another store with its query API (default: links.prometheus)",
@@ -34,9 +33,9 @@ internal sealed class SiteFlags
 
     private ExporterFlags[] Servers => [_exporter, _prometheus, _ruleEngine, _alertmanager];
 
-    public Site Read(FlagValues values, ConfigResult? loaded) =>
+    public Site Read(FlagValues values, ConfigResult? loaded, AdminSession session) =>
         new(
-            _exporter.Read(values, loaded?.Config?.Links.Exporter ?? new(ExporterAddress.DefaultUrl)),
+            _exporter.Find(values, loaded?.Config, session),
             _prometheus.Read(values, loaded?.Config?.Links.Prometheus),
             _ruleEngine.Read(values, null),
             _alertmanager.Read(values, null),

@@ -26,7 +26,8 @@ internal static class TestPageCommand
             [.. clusters.All, .. siteFlags.All, timeout, output],
             (values, session) =>
             {
-                var site = siteFlags.Read(values, clusters.HasSource(values) ? clusters.Load(values) : null);
+                var loaded = clusters.HasSource(values) ? clusters.Load(values) : null;
+                var site = siteFlags.Read(values, loaded, session);
                 if (site.Exporter is null)
                 {
                     values.Errors.Add("a test page needs a running exporter; name it with --exporter=URL");
@@ -41,7 +42,7 @@ internal static class TestPageCommand
                 return async ct =>
                 {
                     var trace = new TestPageTrace(site, checks, patience!.Value, session, ct);
-                    await checks.RunAsync(() => trace.RunAsync(cluster));
+                    await checks.RunAsync(() => trace.RunAsync(cluster, loaded?.Config?.Clusters ?? []));
                     return checks.Finish(trace.Conclude());
                 };
             }

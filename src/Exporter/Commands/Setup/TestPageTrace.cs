@@ -29,7 +29,7 @@ internal sealed class TestPageTrace(
 
     private string Subject => TestPageEndpoint.GetSubject(_id);
 
-    public async Task RunAsync(string? cluster)
+    public async Task RunAsync(string? cluster, ImmutableArray<ClusterConfig> configured)
     {
         using var store = site.ConnectStore();
         using var engine = site.ConnectRuleEngine();
@@ -41,7 +41,7 @@ internal sealed class TestPageTrace(
         try
         {
             await ReadAsync(alertmanagers);
-            await RaiseAsync(cluster);
+            await RaiseAsync(cluster, configured);
             // An exporter that always sends its own alerts needs no Prometheus.
             if (site is not { Direct.SendAlways: true, Prometheus: null, RuleEngine: null })
             {
@@ -87,11 +87,12 @@ internal sealed class TestPageTrace(
         return attached ?? [];
     }
 
-    private async Task RaiseAsync(string? cluster)
+    private async Task RaiseAsync(string? cluster, ImmutableArray<ClusterConfig> configured)
     {
         using var exporter = ExporterChecks.Connect(site.Exporter!, session);
         try
         {
+            await exporter.CheckMembersAsync(configured, ct);
             var status = await exporter.GetExporterAsync(ct);
             var list = await exporter.GetClustersAsync(withReports: false, ct);
             _cluster = cluster ?? list.Clusters.FirstOrDefault()?.Name ?? "";

@@ -1,3 +1,4 @@
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Verdicts;
@@ -13,28 +14,18 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
 
     private static readonly AlertListDocument Unknown = new(null, null, []);
 
-    private static readonly ExporterAlerts TooBusy = CreateUnknown(
-        "the exporter is rate-limiting requests",
-        "the exporter is rate-limiting requests"
-    ) with
-    {
-        IsRefused = true,
-    };
-
     /// <summary>A short form of <see cref="Note"/> for the verdict line.</summary>
     public string? Gap { get; init; }
 
-    /// <summary>Whether the exporter rate-limited the query. Alerts may be firing, so no cluster may be reported as
-    /// healthy.</summary>
+    /// <summary>Whether the exporter runs, and has not answered in full. Alerts may be firing, so no cluster may be
+    /// reported as healthy.</summary>
     public bool IsRefused { get; private init; }
 
-    /// <summary>The names of the clusters that the exporter polls; null if that request failed.</summary>
-    private ImmutableHashSet<string>? Clusters { get; init; }
+    /// <summary>The requested clusters that the exporter polls, by name.</summary>
+    private ImmutableDictionary<string, ApiClusterResponse> Clusters { get; init; } = [];
 
-    /// <summary>The exporter's reports by cluster name, for the requested clusters whose members it polls
-    /// completely.</summary>
-    public IReadOnlyDictionary<string, WatchedCluster> Reports { get; private init; } =
-        ImmutableDictionary<string, WatchedCluster>.Empty;
+    /// <summary>Why the request for the clusters failed; null if it succeeded.</summary>
+    private ExporterAlerts? Failure { get; init; }
 
     /// <summary>The URL of the exporter's runbook page, ending in '#'; null if a browser cannot reach the
     /// exporter.</summary>
@@ -50,15 +41,24 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
 
     public bool? IsPageFiring(string cluster) => List.At is null ? null : Count(cluster).FiringPages > 0;
 
+    public bool Polls(ClusterConfig cluster) => Clusters.GetValueOrDefault(cluster.Name)?.Facts.Polls(cluster) is true;
+
+    /// <summary>Null for a sidecar that polls only its own member.</summary>
+    public WatchedCluster? FindReport(string cluster) =>
+        Clusters.GetValueOrDefault(cluster) is { Facts.Sidecar: false, Report: { } report } page
+            ? new(page, report, this)
+            : null;
+
     /// <summary>Returns these alerts if the exporter polls the cluster, otherwise an empty result with an
     /// explanation.</summary>
     public ExporterAlerts ForCluster(string cluster) =>
-        List.At is null || (Clusters?.Contains(cluster) ?? IsPageFiring(cluster) is true) ? this
-        : Clusters is null ? TooBusy
-        : CreateUnknown(
-            $"the exporter watches no cluster {Quoted.From(cluster)}; it may have another name there",
-            "the exporter does not watch this cluster"
-        );
+        List.At is null || (Failure is null ? Clusters.ContainsKey(cluster) : IsPageFiring(cluster) is true)
+            ? this
+            : Failure
+                ?? CreateUnknown(
+                    $"the exporter watches no cluster {Quoted.From(cluster)}; it may have another name there",
+                    "the exporter does not watch this cluster"
+                );
 
     /// <summary>Queries the exporter. A failure is returned in <see cref="Note"/> instead of being thrown.</summary>
     /// <param name="clusters">The clusters for which to fetch the exporter's report too.</param>
@@ -76,40 +76,26 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
             {
                 Runbooks = exporter.Socket is null ? $"{exporter.Url}runbooks#" : null,
             };
-            return await alerts.ReadClustersAsync(client, [.. clusters], ct);
+            var pages = alerts.List.At is null ? [] : await client.GetReportsAsync([.. clusters], ct);
+            return alerts with { Clusters = pages.ToImmutableDictionary(page => page.Report!.Cluster) };
         }
         catch (ExporterException e)
         {
-            return alerts
-                ?? e.Status switch
+            var failure = CreateUnknown(
+                e.Message,
+                e.Status switch
                 {
-                    null => CreateUnknown(e.Message, "the exporter does not answer"),
-                    HttpStatusCode.TooManyRequests => TooBusy,
-                    HttpStatusCode.Unauthorized => CreateUnknown(e.Message, "the exporter requires a valid login"),
-                    _ => CreateUnknown(e.Message, $"the exporter answers with HTTP {(int)e.Status}"),
-                };
+                    null => "the exporter does not answer",
+                    HttpStatusCode.TooManyRequests => "the exporter is rate-limiting requests",
+                    HttpStatusCode.Unauthorized => "the exporter requires a valid login",
+                    _ => $"the exporter answers with HTTP {(int)e.Status}",
+                }
+            ) with
+            {
+                IsRefused = alerts is not null || e.Status == HttpStatusCode.TooManyRequests,
+            };
+            return alerts is null ? failure : alerts with { Failure = failure };
         }
-    }
-
-    /// <summary>Fetches the reports of all clusters in one request: hundreds of requests would exceed the exporter's
-    /// rate limit.</summary>
-    internal async Task<ExporterAlerts> ReadClustersAsync(
-        ExporterClient client,
-        ImmutableArray<string> wanted,
-        CancellationToken ct
-    )
-    {
-        var withReports = !wanted.IsEmpty && List.At is not null;
-        var list = await client.GetClustersAsync(withReports, ct);
-        var watching = this with { Clusters = [.. list.Clusters.Select(cluster => cluster.Name)] };
-        return watching with
-        {
-            // Skip the reports of sidecars that poll only their own member.
-            Reports = (list.Reports ?? [])
-                .Where(page => !page.Facts.Sidecar && page.Report is { } report && wanted.Contains(report.Cluster))
-                .Select(page => new WatchedCluster(page, page.Report!, watching))
-                .ToImmutableDictionary(cluster => cluster.Cluster, StringComparer.Ordinal),
-        };
     }
 
     /// <summary>Fetches reports without knowing any member.</summary>
@@ -130,7 +116,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
             :
             [
                 .. names.Select(name =>
-                    alerts.Reports.GetValueOrDefault(name)
+                    alerts.FindReport(name)
                     ?? throw new ExporterException(
                         alerts.ForCluster(name).Note
                             ?? $"the exporter sees only one member of {name}; give --clustermgr.url"

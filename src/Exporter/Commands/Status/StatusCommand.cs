@@ -13,9 +13,9 @@ internal static class StatusCommand
     private const string Help = """
         Print what is wrong, with the names of the alerts.
 
-        It checks the members once, or shows what an exporter sees.
+        It shows what the exporter sees, or checks the members once if none watches them.
 
-        Only an exporter knows alerts that need a history, such as a stalled repair: name it with --exporter.
+        Only an exporter knows alerts that need a history, such as a stalled repair.
         One --clustermgr.url is enough: the others are found at the hosts of the leader's list, with the same port.
 
         Exit code: 0 healthy, 1 something is wrong, 2 unknown (no member answers, members may belong to
@@ -38,7 +38,7 @@ internal static class StatusCommand
             (values, session) =>
             {
                 var loaded = clusters.HasSource(values) || !flags.NamesExporter(values) ? clusters.Load(values) : null;
-                var options = flags.Read(values, loaded?.Config?.Links.Exporter);
+                var options = flags.Read(values, loaded?.Config, session);
                 if (loaded is null && options.Scans)
                 {
                     values.Errors.Add("volumes are read from the members; give --config.file or --clustermgr.url");
@@ -123,34 +123,14 @@ internal static class StatusCommand
     {
         var poll = new StatusPoll(config, session.CreateReadTransport, session.Time, log)
         {
-            Exporter = new(
-                options.Exporter
-                    ?? (options.AsksLocalExporter && session.LocalExporter is { } local ? new(local, null) : null),
-                session
-            ),
+            Exporter = new(options.Exporter, session),
             Volumes = options.ScansAll,
             NeedsProof = options.Exit.TellsPagesApart,
             SimulatedRemoval = options.SimulatedRemoval,
             Progress = text => session.Error.WriteLine(text),
         };
         return ShowAsync(
-            async isFirst =>
-            {
-                var (exporterAlerts, polled) = await FetchAsync(
-                    config,
-                    options,
-                    (targets, stop) => PollAsync(targets, isFirst, stop),
-                    ct
-                );
-                return
-                [
-                    .. config.Clusters.Select(cluster =>
-                        polled.TryGetValue(cluster.Name, out var report)
-                            ? AddAlerts(report, exporterAlerts?.ForCluster(cluster.Name))
-                            : (IClusterReport)exporterAlerts!.Reports[cluster.Name]
-                    ),
-                ];
-            },
+            isFirst => FetchAsync(config, options, (targets, stop) => PollAsync(targets, isFirst, stop), ct),
             options,
             session,
             ct
@@ -171,36 +151,46 @@ internal static class StatusCommand
 
     /// <summary>Queries the exporter, then polls the clusters that it has no report for. If the exporter is slow,
     /// polling starts in parallel, because a Nagios check times out after ten seconds.</summary>
-    private static async Task<(ExporterAlerts? Alerts, IReadOnlyDictionary<string, StatusReport> Polled)> FetchAsync(
+    private static async Task<IClusterReport[]> FetchAsync(
         ExporterConfig config,
         StatusOptions options,
         Func<ImmutableArray<ClusterConfig>, CancellationToken, Task<IReadOnlyDictionary<string, StatusReport>>> poll,
         CancellationToken ct
     )
     {
+        var clusters = config.Clusters;
         if (options.Exporter is not { } exporter)
         {
-            return (null, await poll(config.Clusters, ct));
+            var own = await poll(clusters, ct);
+            return [.. clusters.Select(cluster => own[cluster.Name])];
         }
-        var fetching = ExporterAlerts.FetchAsync(
-            exporter,
-            options.Scans ? [] : config.Clusters.Select(cluster => cluster.Name),
-            ct
-        );
+        var fetching = ExporterAlerts.FetchAsync(exporter, clusters.Select(cluster => cluster.Name), ct);
         using var cancelPolling = CancellationTokenSource.CreateLinkedTokenSource(ct);
         var isQuick = await Task.WhenAny(fetching, Task.Delay(ExporterAnswersWithin, ct)) == fetching;
-        var meanwhile = isQuick ? null : poll(config.Clusters, cancelPolling.Token);
-        var exporterAlerts = await fetching;
-        if (meanwhile is not null && exporterAlerts.Reports.Count == 0)
+        var meanwhile = isQuick ? null : poll(clusters, cancelPolling.Token);
+        var fetched = await fetching;
+        var unreported = clusters.RemoveAll(cluster => FindReport(cluster) is not null);
+        if (meanwhile is not null && unreported.Length < clusters.Length)
         {
-            return (exporterAlerts, await meanwhile);
+            await cancelPolling.CancelAsync();
+            await ((Task)meanwhile).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            meanwhile = null;
         }
-        await cancelPolling.CancelAsync();
-        await (meanwhile ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return (
-            exporterAlerts,
-            await poll(config.Clusters.RemoveAll(cluster => exporterAlerts.Reports.ContainsKey(cluster.Name)), ct)
-        );
+        if (options.Exit.OnlyFiring && clusters.All(cluster => FindAlerts(cluster) is null))
+        {
+            throw new ExporterException(StatusFlags.NeedsExporter);
+        }
+        var polled = await (meanwhile ?? poll(unreported, ct));
+        return
+        [
+            .. clusters.Select(cluster => FindReport(cluster) ?? AddAlerts(polled[cluster.Name], FindAlerts(cluster))),
+        ];
+
+        ExporterAlerts? FindAlerts(ClusterConfig cluster) =>
+            exporter.IsGuessed && !fetched.Polls(cluster) ? null : fetched.ForCluster(cluster.Name);
+
+        IClusterReport? FindReport(ClusterConfig cluster) =>
+            options.Scans ? null : FindAlerts(cluster)?.FindReport(cluster.Name);
     }
 
     private static StatusReport AddAlerts(StatusReport report, ExporterAlerts? alerts) =>

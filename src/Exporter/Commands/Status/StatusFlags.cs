@@ -1,3 +1,5 @@
+using Clustermgr.Admin;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Status.Verdicts;
@@ -6,6 +8,8 @@ namespace ClustermgrExporter.Commands.Status;
 
 internal sealed class StatusFlags
 {
+    public const string NeedsExporter = $"--fail-on=firing needs a running exporter; name it with {ExporterFlags.Name}";
+
     private readonly WordOption _output = OutputFlag.Create();
 
     private readonly Option<string> _watch = new("--watch")
@@ -37,7 +41,7 @@ internal sealed class StatusFlags
 
     private readonly ExporterFlags _exporter = new(
         "Show the clusters as the exporter at this URL (or unix:/path) sees them, with its alerts; or none: poll the "
-            + "members. Falls back to polling the members (default: links.exporter of the configuration file)"
+            + $"members. Falls back to polling the members {ExporterFlags.Default}"
     );
 
     private readonly Option<bool> _wide = Flag.Switch(
@@ -89,14 +93,13 @@ internal sealed class StatusFlags
         ];
 
     /// <summary>Reads the options. The result is unusable if an error was added.</summary>
-    /// <param name="watching">The exporter URL from the configuration file (links.exporter), if any.</param>
-    public StatusOptions Read(FlagValues values, Uri? watching)
+    public StatusOptions Read(FlagValues values, ExporterConfig? config, AdminSession session)
     {
-        var exporter = _exporter.Read(values, watching);
+        var exporter = _exporter.Find(values, config, session);
         var failOn = values.Word(_failOn);
         if (failOn == "firing" && exporter is null)
         {
-            values.Errors.Add($"{_failOn.Name}=firing needs a running exporter; name it with {ExporterFlags.Name}");
+            values.Errors.Add(NeedsExporter);
         }
         return new(
             _output.Json(values),
@@ -120,7 +123,6 @@ internal sealed class StatusFlags
             values.IsSet(_volumes)
         )
         {
-            AsksLocalExporter = !_exporter.IsNone(values),
             SimulatedRemoval = new(
                 [.. values.Texts(_withoutHost).Select(given => given.Text)],
                 [.. values.Texts(_withoutDisk).Select(given => Disk(given, values)).OfType<ulong>()],

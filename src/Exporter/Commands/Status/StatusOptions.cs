@@ -25,7 +25,4 @@ internal sealed record StatusOptions(
     public bool ScansAll => Volumes || (Json && Scans);
 
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
-
-    /// <summary>Whether the local exporter may be queried for a sidecar's peers if --exporter is not given.</summary>
-    public bool AsksLocalExporter { get; init; }
 }

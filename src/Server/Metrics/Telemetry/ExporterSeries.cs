@@ -120,7 +120,7 @@ internal static class ExporterSeries
         One(
             "clustermgr_exporter_alerting_sends",
             "1 if this exporter sends alerts to Alertmanager itself, 0 if it stands by.",
-            "The exporter stands by while a Prometheus scrapes it, unless you set `when: always`. Absent "
+            "With `when: unscraped`, the exporter stands by while a Prometheus scrapes it. Absent "
                 + "unless `alerting` is configured.",
             reading => reading.Alerting.Current?.Sends
         ),
