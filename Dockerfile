@@ -14,10 +14,11 @@ COPY --from=build /source/artifacts/clustermgr-exporter/clustermgr-exporter /usr
 COPY --from=build /usr/share/zoneinfo /usr/share/zoneinfo
 # A new volume takes the owner of the directory that it is mounted on.
 COPY --from=build --chown=1654:1654 /source/artifacts/var-lib /var/lib
+VOLUME /var/lib/clustermgr-exporter
 # Use a numeric ID, because Kubernetes' runAsNonRoot cannot check a user name.
 USER 1654:1654
 ENV DOTNET_EnableDiagnostics=0
 EXPOSE 19998
-# The exporter writes only to --storage.path, so the container can run with a read-only root file system.
+# The exporter writes only to its volume, so the container can run with a read-only root file system.
 HEALTHCHECK --interval=15s --timeout=6s --start-period=30s CMD ["/usr/bin/clustermgr-exporter", "healthcheck"]
 ENTRYPOINT ["/usr/bin/clustermgr-exporter"]

@@ -19,6 +19,9 @@ internal sealed record ServerOptions(
     /// <summary>The directory for state that survives restarts; null to disable persistence.</summary>
     public string? StoragePath { get; init; }
 
+    /// <summary>The directory that becomes <see cref="StoragePath"/> if this process can claim it.</summary>
+    public string? DefaultStoragePath { get; init; }
+
     /// <summary>The URLs of other exporters, which poll other clusters.</summary>
     public ImmutableArray<Uri> PeerUrls { get; init; } = [];
 

@@ -23,7 +23,7 @@ internal sealed class ExporterParts : IAsyncDisposable
     {
         var (log, time, resolver) = (setup.Log, setup.Time, new NameResolver());
         _setup = setup;
-        _storage = setup.Options.StoragePath is { } path ? new(path, log) : null;
+        _storage = setup.ClaimedStorage ?? (setup.Options.StoragePath is { } path ? new(path, log) : null);
         _time = new(time);
         Telemetry = new(() => Config!.State, () => ProcessReading.Read())
         {

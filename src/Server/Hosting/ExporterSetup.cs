@@ -1,5 +1,6 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Hosting;
 
@@ -12,6 +13,9 @@ internal sealed record ExporterSetup(ExporterConfig Config, ServerOptions Option
 
     /// <summary>Re-reads secrets and certificates; null in the demo, which has none.</summary>
     public Func<ConfigResult>? ReadFiles { get; init; }
+
+    /// <summary>The directory of the options, if it is locked already.</summary>
+    public StorageDirectory? ClaimedStorage { get; init; }
 
     /// <summary>Null to send no alerts.</summary>
     public AlertingConfig? Alerting { get; init; }

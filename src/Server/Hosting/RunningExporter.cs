@@ -1,6 +1,7 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;
+using ClustermgrExporter.Storage;
 using ClustermgrExporter.Web;
 using ClustermgrExporter.Web.Authentication;
 using Microsoft.Extensions.DependencyInjection;
@@ -37,8 +38,11 @@ internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup
         AlertingConfig? alerting = null
     )
     {
+        var claimed = options.DefaultStoragePath is { } path ? StorageDirectory.Claim(path, log) : null;
+        options = claimed is null ? options : options with { StoragePath = options.DefaultStoragePath };
         var setup = new ExporterSetup(config, options, log, time)
         {
+            ClaimedStorage = claimed,
             Descriptors = descriptors,
             ReadFiles = reload,
             Alerting = alerting,

@@ -1,11 +1,12 @@
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Storage;
 
-/// <summary>The directory given by --storage.path. An unreadable file is never overwritten. Each problem is logged
-/// once, and exported as a metric until it is fixed.</summary>
+/// <summary>The directory of --storage.path. An unreadable file is never overwritten. Each problem is logged once,
+/// and exported as a metric until it is fixed.</summary>
 internal sealed class StorageDirectory(string directory, ILogger log) : IDisposable
 {
     private const string LockFile = "alerts.lock";
@@ -17,6 +18,18 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
 
     /// <summary>The current error message for each file that has a problem, by file name.</summary>
     public IReadOnlyDictionary<string, string> Problems => _problems;
+
+    /// <summary>Locks a directory that nobody has named; null if it is missing, another user's, or in use. Root may
+    /// write to the directory of a service, and would erase the state of its clusters.</summary>
+    public static StorageDirectory? Claim(string directory, ILogger log)
+    {
+        if (!Directory.Exists(directory) || FileOwner.Find(directory)?.User != FileOwner.OfProcess?.User)
+        {
+            return null;
+        }
+        var storage = new StorageDirectory(directory, log);
+        return storage.TryLock() ? storage : null;
+    }
 
     /// <summary>Takes the directory lock if it is free, and returns whether this process holds it. During a rolling
     /// update the previous exporter still holds the lock; two writers would resolve each other's alerts.</summary>

@@ -25,7 +25,8 @@ internal sealed class ServeFlags
 
     private readonly Option<string> _storage = Flag.Text(
         "--storage.path=DIR",
-        "Directory that keeps alerts, incidents and the peers of a sidecar across restarts (default: none)."
+        "Directory that keeps alerts, incidents and the peers of a sidecar across restarts, or none "
+            + $"(default: {StoragePathCheck.Default} if it is this user's, and no other exporter uses it)."
     );
 
     private readonly Option<bool> _check = new("--config.check")
@@ -78,6 +79,7 @@ internal sealed class ServeFlags
             _web.Read(values) with
             {
                 StoragePath = values.Read<string>(_storage, StoragePathCheck.Parse),
+                DefaultStoragePath = _isDemo || values.Text(_storage) is not null ? null : StoragePathCheck.Default,
             },
             LogLevel(values),
             values.Word(_logFormat) == "json" ? LogFormat.Json : LogFormat.Logfmt,

@@ -6,9 +6,15 @@ namespace ClustermgrExporter.Commands.Serve;
 
 internal static class StoragePathCheck
 {
+    public const string Default = "/var/lib/clustermgr-exporter";
+
     public static string? Parse(string text, out string error)
     {
         error = "";
+        if (text == "none")
+        {
+            return null;
+        }
         var probe = Path.Combine(text, $".probe-{Environment.ProcessId}");
         try
         {
