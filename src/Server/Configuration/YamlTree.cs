@@ -6,19 +6,18 @@ namespace ClustermgrExporter.Configuration;
 
 /// <summary>Builds a YAML tree from parser events. YamlDotNet's YamlStream is not used, because it stops at the first
 /// duplicate key, expands alias bombs and overflows the stack on deep nesting.</summary>
-internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAliases)
+internal sealed class YamlTree(string text, ConfigProblems problems)
 {
     /// <summary>What all aliases of a file may add to it. Whoever reads the tree visits an alias like a copy.</summary>
     private const int MaxAliasedNodes = 100_000,
         MaxAliasedText = 4 << 20;
 
     /// <summary>The files of other programs can be deep: each nested route of Alertmanager takes two levels.</summary>
-    private readonly int _maxLevels = hasAliases ? 128 : 16;
+    private const int MaxLevels = 128;
 
     private readonly Parser _parser = new(new StringReader(text));
 
-    /// <summary>The nodes by anchor name; null if anchors are not allowed in this file.</summary>
-    private readonly Dictionary<AnchorName, (YamlNode Node, Size Size)>? _anchored = hasAliases ? [] : null;
+    private readonly Dictionary<AnchorName, (YamlNode Node, Size Size)> _anchored = [];
 
     /// <summary>The document so far with its aliases written out, and the part of it that they make up.</summary>
     private Size _whole,
@@ -26,8 +25,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
 
     /// <summary>Parses a document and returns its root, or reports an error and returns null.</summary>
     /// <param name="mayBeEmpty">Whether an empty document yields a null node instead of an error.</param>
-    /// <param name="isRules">True for a Prometheus rules file, which may use anchors, aliases, merge keys and Unicode
-    /// spaces.</param>
+    /// <param name="isRules">True for a Prometheus rules file, whose texts may have Unicode spaces.</param>
     public static YamlNode? Parse(string text, ConfigProblems problems, bool mayBeEmpty = false, bool isRules = false)
     {
         text = text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n'); // normalize line endings
@@ -42,7 +40,8 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         }
         try
         {
-            return new YamlTree(text, problems, isRules).Document(mayBeEmpty);
+            var source = isRules ? $"make it with: {RulesFile.PrintCommand}" : "start from exporter.example.yaml";
+            return new YamlTree(text, problems).Document(mayBeEmpty ? null : $"the file is empty; {source}");
         }
         catch (YamlException) when (ReportUnicodeSpace(text, problems)) { }
         catch (YamlException e)
@@ -76,19 +75,16 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         return true;
     }
 
-    private YamlNode? Document(bool mayBeEmpty)
+    private YamlNode? Document(string? errorIfEmpty)
     {
         _parser.Consume<StreamStart>();
         if (!_parser.TryConsume<DocumentStart>(out _))
         {
-            if (mayBeEmpty)
+            if (errorIfEmpty is null)
             {
                 return new YamlNode(YamlKind.Text, 1, Plain: true);
             }
-            var source = _anchored is null
-                ? "start from exporter.example.yaml"
-                : $"make it with: {RulesFile.PrintCommand}";
-            problems.Error(1, $"the file is empty; {source}");
+            problems.Error(1, errorIfEmpty);
             return null;
         }
 
@@ -107,11 +103,11 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
     {
         var start = _parser.Consume<ParsingEvent>();
         var line = GetLine(start);
-        if (level > _maxLevels)
+        if (level > MaxLevels)
         {
             throw new YamlException(start.Start, start.End, YamlSyntax.TooDeep);
         }
-        if (start is AnchorAlias alias && _anchored?.GetValueOrDefault(alias.Value) is ({ } known, var size))
+        if (start is AnchorAlias alias && _anchored.GetValueOrDefault(alias.Value) is ({ } known, var size))
         {
             (_whole, _aliased) = (_whole.Add(size), _aliased.Add(size));
             return _aliased is { Nodes: <= MaxAliasedNodes, Text: <= MaxAliasedText }
@@ -127,7 +123,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
             MappingStart => new YamlNode(YamlKind.Map, line) { Entries = Entries(level) },
             _ => new YamlNode(YamlKind.Refused, line),
         };
-        if (_anchored is not null && start is NodeEvent { Anchor: { IsEmpty: false } anchor, Tag.IsEmpty: true })
+        if (start is NodeEvent { Anchor: { IsEmpty: false } anchor, Tag.IsEmpty: true })
         {
             _anchored[anchor] = (node, new(_whole.Nodes - before.Nodes, _whole.Text - before.Text));
             return node;
@@ -157,22 +153,25 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
         {
             entries.Add(new(Node(level + 1), Node(level + 1)));
         }
-        return _anchored is not null && entries.Any(IsMerge) ? Merge(entries) : entries.ToImmutable();
+        return entries.Any(IsMerge) ? Merge(entries) : entries.ToImmutable();
     }
 
     /// <summary>Applies YAML merge keys. Explicit entries take precedence over merged entries.</summary>
-    private static ImmutableArray<KeyValuePair<YamlNode, YamlNode>> Merge(
+    private ImmutableArray<KeyValuePair<YamlNode, YamlNode>> Merge(
         IReadOnlyList<KeyValuePair<YamlNode, YamlNode>> entries
     )
     {
-        var merged = entries.Where(IsMerge).SelectMany(entry => entry.Value.Items.Prepend(entry.Value));
-        return
-        [
-            .. entries
-                .Where(entry => !IsMerge(entry))
-                .Concat(merged.SelectMany(map => map.Entries))
-                .DistinctBy(entry => entry.Key.Text),
-        ];
+        var own = entries.Where(entry => !IsMerge(entry)).ToList();
+        var maps = entries
+            .Where(IsMerge)
+            .SelectMany(entry => entry.Value.Kind == YamlKind.List ? entry.Value.Items : [entry.Value])
+            .ToList();
+        if (maps.Exists(map => map.Kind is YamlKind.Text or YamlKind.List))
+        {
+            problems.Error(entries.First(IsMerge).Key.Line, "<< merges only mappings; write <<: *name");
+        }
+        var merged = maps.SelectMany(map => map.Entries);
+        return [.. own, .. merged.ExceptBy(own.Select(entry => entry.Key.Text), entry => entry.Key.Text)];
     }
 
     private static bool IsMerge(KeyValuePair<YamlNode, YamlNode> entry) => entry.Key.Text == "<<";
@@ -180,9 +179,7 @@ internal sealed class YamlTree(string text, ConfigProblems problems, bool hasAli
     private static string? Validate(ParsingEvent node) =>
         node switch
         {
-            AnchorAlias => "aliases (*) are not supported; write the value out",
-            NodeEvent { Anchor.IsEmpty: false } =>
-                "anchors (&) are not supported; write each value out where it belongs",
+            AnchorAlias => "no anchor (&) above has the name of this alias (*); quote a text that begins with *",
             NodeEvent { Tag.IsEmpty: false } => "tags (!) are not supported; remove it",
             _ => null,
         };
