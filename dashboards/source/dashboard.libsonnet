@@ -77,7 +77,11 @@ local addRow(above, row) =
     { name: name, label: label, type: type, hide: 0, skipUrlSync: false, options: [] },
   local choice = { regex: '', refresh: 1, multi: false, includeAll: false },
   local onTimeRangeChange = 2,
-  datasource: variable('datasource', 'Data source', 'datasource') + choice { query: 'prometheus' },
+  datasource: variable('datasource', 'Data source', 'datasource') + choice {
+    query: 'prometheus',
+    // Without it, Grafana takes the first data source by name.
+    current: { text: 'default', value: 'default' },
+  },
   oneOf(name, label, query): variable(name, label, 'query') + choice {
     datasource: p.datasource,
     query: { qryType: 1, query: query, refId: 'PrometheusVariableQueryEditor-VariableQuery' },
