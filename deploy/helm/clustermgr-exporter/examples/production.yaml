@@ -7,7 +7,6 @@ config:
     - name: prod-z0
       members: [http://10.0.0.1:9998, http://10.0.0.2:9998, http://10.0.0.3:9998]
       auth: { secret_file: secrets/clustermgr }
-  paging: { delays: { no_quorum_margin: 15m } }
 existingSecret: clustermgr-secrets
 ingress:
   enabled: true
@@ -22,6 +21,5 @@ prometheusRule: { enabled: true }
 dashboards: { enabled: true }
 rules:
   watchdog: true
-  set: { DiskBroken: { severity: warning } }
   dashboardUrl: https://grafana.example.com
   alertLabels: { team: storage }
