@@ -374,16 +374,6 @@ groups:
       summary: 'learner {{ $labels.peer }} of {{ $labels.cluster }} does not catch up'
       description: 'Learner {{ $labels.peer }} ({{ $labels.host }}) does not catch up. Its process may never have been started.'
 
-  - alert: ClustermgrLeaderNotListed
-    expr: label_replace(max by (cluster, exported_cluster, host) (last_over_time(clustermgr_leader_unlisted_info[1m])) == 1, "alertname", "LeaderNotListed", "", "")
-    for: 5m
-    labels: { severity: warning }
-    annotations:
-      runbook_url: *runbook
-      dashboard_url: *dashboard
-      summary: 'the leader of {{ $labels.cluster }} is missing in the configuration'
-      description: 'The leader, {{ $labels.host }}, is missing in the configuration. Until you add it, disks, space, volumes and peers are unknown.'
-
   - alert: ClustermgrVoterMismatch
     expr: cluster:clustermgr_condition:best{condition="voter_mismatch"} == 1
     for: 30m

@@ -33,6 +33,13 @@ public sealed class PageTrigger
     {
         Tolerance = TimeSpan.FromSeconds(150),
     };
+    public static readonly PageTrigger LeaderNotListed = new(
+        300,
+        "a new member may lead until the configuration is reloaded"
+    )
+    {
+        Page = PageKind.MonitoringBlind,
+    };
     public static readonly PageTrigger MemberHangs = new(
         15,
         "a hung member can block heartbeats and stop writes within 40 s"

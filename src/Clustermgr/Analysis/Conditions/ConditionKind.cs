@@ -38,6 +38,7 @@ public sealed class ConditionKind
     {
         IsAlwaysExported = true,
     };
+    public static readonly ConditionKind LeaderNotListed = new(Scope.Cluster);
     public static readonly ConditionKind LeaderFlapping = new(Scope.Cluster) { IsDecidedByRule = true };
     public static readonly ConditionKind TermChurn = new(Scope.Cluster) { IsDecidedByRule = true };
 

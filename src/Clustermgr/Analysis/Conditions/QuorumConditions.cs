@@ -8,8 +8,7 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Conditions;
 
-/// <summary>Conditions for leadership and quorum. A single sidecar cannot decide most of them, so the alerting rules
-/// combine the reports of all sidecars.</summary>
+/// <summary>Conditions for leadership and quorum. A sidecar without peers cannot decide most of them.</summary>
 internal static class QuorumConditions
 {
     /// <summary>A newly elected leader may not respond for 10 s.</summary>
@@ -18,11 +17,13 @@ internal static class QuorumConditions
     public static IEnumerable<Condition> Find(ClientAnalysis analysis)
     {
         var quorum = FindQuorumLost(analysis);
+        var isLeaderless = IsLeaderless(analysis.Raft, quorum.Holds);
         return
         [
             FindBlind(analysis.Snapshot),
             quorum,
-            ConditionKind.NoLeader.Decide(IsLeaderless(analysis.Raft, quorum.Holds), () => DescribeNoLeader(analysis)),
+            ConditionKind.NoLeader.Decide(isLeaderless, () => DescribeNoLeader(analysis)),
+            FindUnlistedLeader(analysis.Raft, hasLeader: isLeaderless is false && !quorum.Holds),
             .. FindNoQuorumMargin(analysis.Raft),
             FindTwoLeaders(analysis.Snapshot),
             FindDisagreement(analysis.Raft),
@@ -98,6 +99,15 @@ internal static class QuorumConditions
             _ => CountVoters(analysis).Following is not null
                 && (analysis.Snapshot.LinearizableReadUp is not true || analysis.FindUnlistedLeader() is null),
         };
+
+    /// <summary>A sidecar's leader is usually elsewhere, with a sidecar of its own.</summary>
+    private static Condition FindUnlistedLeader(MemberAnalysis analysis, bool hasLeader) =>
+        hasLeader && analysis.Snapshot.Settings.Role is CentralExporter && analysis.FindUnlistedLeader() is { } leader
+            ? ConditionKind.LeaderNotListed.Yes(
+                $"The configuration lacks the leader, {leader}.",
+                "Without it, hosts, disks and space are unknown."
+            )
+            : ConditionKind.LeaderNotListed.No;
 
     private static IEnumerable<Sentence> DescribeNoLeader(ClientAnalysis analysis)
     {

@@ -65,7 +65,7 @@ internal static class Causes
             ImpactText = Messages.TheExporterIsBlind,
             FixedWhen = Messages.FixedClustersAnswer,
         },
-        new(SetupCauses.Name, SetupCauses.Find, [ClusterBlind, VoterMismatch, MemberDown])
+        new(SetupCauses.Name, SetupCauses.Find, [ClusterBlind, LeaderNotListed, VoterMismatch, MemberDown])
         {
             Page = PageKind.MonitoringBlind,
             Impact = Impact.None,

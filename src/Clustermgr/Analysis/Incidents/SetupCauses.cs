@@ -30,13 +30,26 @@ internal static class SetupCauses
                 ),
             ];
         }
-        return UnlistedMembers.MayHaveQuorum(snapshot)
-            ?
+        if (UnlistedMembers.MayHaveQuorum(snapshot))
+        {
+            return
             [
                 new(
                     snapshot.AreAllMembersDown ? Messages.ListedMembersDown : Messages.MembersUnlisted,
                     new RemediationStep(RemediationAction.ListMembers, UnlistedMembers.Find(snapshot))
                 ),
+            ];
+        }
+        return analysis.Holds(ConditionKind.LeaderNotListed)
+            ?
+            [
+                new(
+                    Messages.MembersUnlisted,
+                    new RemediationStep(RemediationAction.ListMembers, [analysis.Raft.FindUnlistedLeader()!])
+                )
+                {
+                    CanCause = condition => condition.Kind != ConditionKind.MemberDown,
+                },
             ]
             : [];
     }

@@ -127,7 +127,8 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, SidecarPages side
             PageKind.SomeClientsFail => AreKnown([ConditionKind.ProxiesDown, .. OfClients])
                 && _blocked.TrueForAll(Working.Contains)
                 && analysis.Clients.IsSuccessSeen,
-            PageKind.AllClientsFail => AreKnown(OfClients) && analysis.Clients.IsSuccessSeen,
+            PageKind.AllClientsFail => AreKnown([ConditionKind.ProxiesDown, .. OfClients])
+                && analysis.Clients.IsSuccessSeen,
             _ => AreKnown(OfClients),
         };
 
