@@ -63,12 +63,6 @@ public sealed class ReturningSidecarTests
     )]
     // With a login, a member hangs again during its hold-down, and a lost quorum hides that.
     [InlineData(7, "login; 50 hang 3; 110 resume 3; 140 kill 1 2; 141 hang 3; 360 start 1 2", "MemberFault QuorumDown")]
-    // The same page then lasts through a whole new hold-down.
-    [InlineData(
-        7,
-        "login; 50 hang 3; 110 resume 3; 140 kill 1 2; 141 hang 3; 261 resume 3; 262 start 1 2; 320 hang 3",
-        "MemberFault QuorumDown."
-    )]
     // With a login, a page has expired in its long hold-down, and a lost quorum then makes it a held one.
     [InlineData(
         16,

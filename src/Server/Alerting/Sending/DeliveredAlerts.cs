@@ -119,9 +119,9 @@ internal sealed class DeliveredAlerts
         var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
         return alert.Renewal switch
         {
-            Renewal.None when !delivered.Message.IsUnconfirmed => false,
-            Renewal.WhileOpen when !delivered.Message.IsUnconfirmed => isOpen && IsResendDue(delivered),
-            Renewal.Late when isOpen => delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds,
+            Renewal.Late or Renewal.LateIfOpen when isOpen => delivered.Until - _firing.Now
+                <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds,
+            Renewal.None or Renewal.LateIfOpen when !delivered.Message.IsUnconfirmed => false,
             _ => IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always),
         };
     }

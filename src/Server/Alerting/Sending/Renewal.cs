@@ -5,11 +5,11 @@ internal enum Renewal
 {
     Regular,
 
-    /// <summary>Regularly, but not after it has expired.</summary>
-    WhileOpen,
-
     /// <summary>Only just before it expires.</summary>
     Late,
+
+    /// <summary>Like <see cref="Late"/>, but not after it has expired.</summary>
+    LateIfOpen,
 
     /// <summary>Not even after it has expired.</summary>
     None,

@@ -88,7 +88,7 @@ internal sealed class SidecarGate
         _expiring =
         [
             .. from page in pages
-            where page.LastSeen is not null && GetRenewal(page) is Renewal.None or Renewal.WhileOpen
+            where page.LastSeen is not null && GetRenewal(page) is Renewal.None or Renewal.LateIfOpen
             select (page.Key, page.LastSeen),
         ];
     }
@@ -145,7 +145,7 @@ internal sealed class SidecarGate
         {
             _ when IsAlone => Renewal.Regular,
             { State: PageState.Recovering } when LacksVotes && MayHaveEndedElsewhere(page) => Renewal.None,
-            _ when _expiring.Contains((page.Key, page.LastSeen)) => Renewal.WhileOpen,
+            _ when _expiring.Contains((page.Key, page.LastSeen)) => Renewal.LateIfOpen,
             { State: PageState.Recovering or PageState.Paused, LastSeen: null } => Renewal.Late,
             { State: PageState.Recovering } or { IsProven: false } when LacksVotes => Renewal.Late,
             _ when _phase != Phase.Steady && !MayOpen(page) => Renewal.Late,

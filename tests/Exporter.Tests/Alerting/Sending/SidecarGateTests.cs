@@ -112,7 +112,7 @@ public sealed class SidecarGateTests
 
     [Theory]
     [InlineData(PageState.Recovering, 0, "None")]
-    [InlineData(PageState.Held, 0, "WhileOpen")]
+    [InlineData(PageState.Held, 0, "LateIfOpen")]
     [InlineData(PageState.Firing, 30, "Regular")]
     [InlineData(PageState.Held, 30, "Regular")]
     public void APageThatIsLeftToExpireIsReopenedOnlyIfItsFaultIsSeenAgain(
