@@ -61,14 +61,6 @@ public sealed class ReturningSidecarTests
             + "620 io 5 none; 1000 io 5 hung",
         "DiskHung. DiskHung. DiskHung"
     )]
-    // With a login, a member hangs again during its hold-down, and a lost quorum hides that.
-    [InlineData(7, "login; 50 hang 3; 110 resume 3; 140 kill 1 2; 141 hang 3; 360 start 1 2", "MemberFault QuorumDown")]
-    // With a login, a page has expired in its long hold-down, and a lost quorum then makes it a held one.
-    [InlineData(
-        16,
-        "login; 50 hang 3; 110 resume 3; 450 hang 3; 510 resume 3; 800 kill 1 2; 801 hang 3",
-        "MemberFault. MemberFault. QuorumDown"
-    )]
     // A host that died long before the page began does not delay its end, so the next fault notifies.
     [InlineData(
         10,

@@ -119,9 +119,8 @@ internal sealed class DeliveredAlerts
         var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
         return alert.Renewal switch
         {
-            Renewal.Late or Renewal.LateIfOpen when isOpen => delivered.Until - _firing.Now
-                <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds,
-            Renewal.None or Renewal.LateIfOpen when !delivered.Message.IsUnconfirmed => false,
+            Renewal.None when !delivered.Message.IsUnconfirmed => false,
+            Renewal.Late when isOpen => delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds,
             _ => IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always),
         };
     }

@@ -8,9 +8,6 @@ internal enum Renewal
     /// <summary>Only just before it expires.</summary>
     Late,
 
-    /// <summary>Like <see cref="Late"/>, but not after it has expired.</summary>
-    LateIfOpen,
-
     /// <summary>Not even after it has expired.</summary>
     None,
 }

@@ -33,7 +33,7 @@ internal sealed class SidecarGate
     /// <summary>Whether a page was ready to be sent when Alertmanager last answered.</summary>
     private bool _hadPage;
 
-    /// <summary>The pages that were left to expire. None is opened again until its fault is seen again.</summary>
+    /// <summary>The pages that are left to expire. They stay so until their fault is seen again.</summary>
     private HashSet<(PageKey Key, DateTimeOffset? LastSeen)> _expiring = [];
 
     private enum Phase
@@ -88,7 +88,7 @@ internal sealed class SidecarGate
         _expiring =
         [
             .. from page in pages
-            where page.LastSeen is not null && GetRenewal(page) is Renewal.None or Renewal.LateIfOpen
+            where page.LastSeen is not null && GetRenewal(page) == Renewal.None
             select (page.Key, page.LastSeen),
         ];
     }
@@ -144,8 +144,8 @@ internal sealed class SidecarGate
         page switch
         {
             _ when IsAlone => Renewal.Regular,
+            _ when _expiring.Contains((page.Key, page.LastSeen)) => Renewal.None,
             { State: PageState.Recovering } when LacksVotes && MayHaveEndedElsewhere(page) => Renewal.None,
-            _ when _expiring.Contains((page.Key, page.LastSeen)) => Renewal.LateIfOpen,
             { State: PageState.Recovering or PageState.Paused, LastSeen: null } => Renewal.Late,
             { State: PageState.Recovering } or { IsProven: false } when LacksVotes => Renewal.Late,
             _ when _phase != Phase.Steady && !MayOpen(page) => Renewal.Late,

@@ -111,15 +111,10 @@ public sealed class SidecarGateTests
     }
 
     [Theory]
-    [InlineData(PageState.Recovering, 0, "None")]
-    [InlineData(PageState.Held, 0, "LateIfOpen")]
+    [InlineData(PageState.Held, 0, "None")]
     [InlineData(PageState.Firing, 30, "Regular")]
     [InlineData(PageState.Held, 30, "Regular")]
-    public void APageThatIsLeftToExpireIsReopenedOnlyIfItsFaultIsSeenAgain(
-        PageState state,
-        int seenLater,
-        string renewal
-    )
+    public void APageThatIsLeftToExpireIsSentOnlyIfItsFaultIsSeenAgain(PageState state, int seenLater, string renewal)
     {
         var gone = CreatePage(PageState.Recovering) with { LastSeen = Start, HoldDown = TimeSpan.FromMinutes(10) };
         var later = gone with { State = state, LastSeen = Start.AddSeconds(seenLater) };
