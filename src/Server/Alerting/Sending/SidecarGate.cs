@@ -33,9 +33,6 @@ internal sealed class SidecarGate
     /// <summary>Whether a page was ready to be sent when Alertmanager last answered.</summary>
     private bool _hadPage;
 
-    /// <summary>The pages that are left to expire. They stay so until their fault is seen again.</summary>
-    private HashSet<(PageKey Key, DateTimeOffset? LastSeen)> _expiring = [];
-
     private enum Phase
     {
         Steady,
@@ -85,12 +82,6 @@ internal sealed class SidecarGate
         _interruptedAt = isDark || snapshot.IsCutOff ? now : _interruptedAt ?? now;
         _phaseBegan = next == _phase ? _phaseBegan : now;
         (_view, _pages, _phase, _now) = (view, pages, next, now);
-        _expiring =
-        [
-            .. from page in pages
-            where page.LastSeen is not null && GetRenewal(page) == Renewal.None
-            select (page.Key, page.LastSeen),
-        ];
     }
 
     /// <summary>Only the alerts about the sidecar's own cluster are restricted.</summary>
@@ -144,7 +135,6 @@ internal sealed class SidecarGate
         page switch
         {
             _ when IsAlone => Renewal.Regular,
-            _ when _expiring.Contains((page.Key, page.LastSeen)) => Renewal.None,
             { State: PageState.Recovering } when LacksVotes && MayHaveEndedElsewhere(page) => Renewal.None,
             { State: PageState.Recovering or PageState.Paused, LastSeen: null } => Renewal.Late,
             { State: PageState.Recovering } or { IsProven: false } when LacksVotes => Renewal.Late,

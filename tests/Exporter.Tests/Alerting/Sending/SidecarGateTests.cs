@@ -110,18 +110,6 @@ public sealed class SidecarGateTests
         Assert.Equal('+', Play(network, gate => $"{gate.GetRenewal(page)}" == renewal)[^1]);
     }
 
-    [Theory]
-    [InlineData(PageState.Held, 0, "None")]
-    [InlineData(PageState.Firing, 30, "Regular")]
-    [InlineData(PageState.Held, 30, "Regular")]
-    public void APageThatIsLeftToExpireIsSentOnlyIfItsFaultIsSeenAgain(PageState state, int seenLater, string renewal)
-    {
-        var gone = CreatePage(PageState.Recovering) with { LastSeen = Start, HoldDown = TimeSpan.FromMinutes(10) };
-        var later = gone with { State = state, LastSeen = Start.AddSeconds(seenLater) };
-
-        Assert.Equal("++", Play("ll", gate => $"{gate.GetRenewal(later)}" == renewal, pages: [gone]));
-    }
-
     /// <param name="regular">"+" where the alert is renewed every minute.</param>
     [Theory]
     [InlineData(PageState.Firing, ".ddd......", "++-----+++")]
@@ -138,7 +126,7 @@ public sealed class SidecarGateTests
     public void ASecondBlackoutBeginsANewWaitIfNoPageWasWaiting() =>
         Assert.Equal(
             "++++-----+---------++",
-            Play(".xxxxx.xxxxxxxxx.....", gate => gate.MayOpen(CreatePage(PageState.Firing)), pages: [])
+            Play(".xxxxx.xxxxxxxxx.....", gate => gate.MayOpen(CreatePage(PageState.Firing)), hasPage: false)
         );
 
     [Theory]
@@ -207,7 +195,7 @@ public sealed class SidecarGateTests
     private static string Play(
         string network,
         Func<SidecarGate, bool> decide,
-        ImmutableArray<Page>? pages = null,
+        bool hasPage = true,
         int? peerSteadySeconds = null
     )
     {
@@ -241,7 +229,7 @@ public sealed class SidecarGateTests
                         ],
                     }
                 ),
-                pages ?? [CreatePage(PageState.Firing)],
+                hasPage ? [CreatePage(PageState.Firing)] : [],
                 step * 10,
                 answeredAt,
                 isUnreachable: step > 0 && network[step - 1] is 'd' or 'x'
