@@ -20,8 +20,7 @@ public sealed class ExploredSidecarsTests
 
     /// <summary>The seeds that always run, with those that have a known mistake.</summary>
     private const string FixedSeeds =
-        "1-30,6224,900044,900057,900139,900155,900192,960051,960060,970090,970103,970179,970223,970394,"
-        + "1799051163,1799051169,1799051171";
+        "1-30,6224,900044,900057,900139,900155,960051,960060,970090,970103,970179,970394,1799051163,1799051169,1799051171";
 
     /// <summary>Why each of these seeds has a false or repeated page.</summary>
     private static readonly Dictionary<ulong, string> KnownMistakes = new()
@@ -29,6 +28,7 @@ public sealed class ExploredSidecarsTests
         [24] = "a sidecar with a login stays cut off, and reopens a page that the others have resolved",
         [900016] = "Alertmanager returns while a sidecar is cut off. It cannot know of the others, and sends in doubt",
         [900168] = "a sidecar restores a page from a long partition, and requests really fail as its member starts",
+        [900192] = "sidecars with a login reach different hold-downs, and the last one reopens the page",
     };
 
     /// <summary>A sidecar without a vote sends in doubt, so 5% of new incidents may have a false page. The share

@@ -54,13 +54,6 @@ public sealed class ReturningSidecarTests
             + "320 sidecar 2 start; 320 sidecar 3 start",
         "DiskHung"
     )]
-    // With a login, the fault returns after a member's reboot, when the last page has expired unrenewed.
-    [InlineData(
-        22,
-        "login; 40 io 5 hung; 150 io 5 none; 300 sidecar 3 poweroff; 320 sidecar 3 poweron; 500 io 5 hung; "
-            + "620 io 5 none; 1000 io 5 hung",
-        "DiskHung. DiskHung. DiskHung"
-    )]
     // A host that died long before the page began does not delay its end, so the next fault notifies.
     [InlineData(
         10,

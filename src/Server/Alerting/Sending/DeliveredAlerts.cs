@@ -117,12 +117,12 @@ internal sealed class DeliveredAlerts
             return alert.Sending == SendPolicy.Always;
         }
         var isOpen = !delivered.Message.IsUnconfirmed && _firing.Now < delivered.Until;
-        return alert.Renewal switch
+        if (isOpen && alert.Renewal != Renewal.Regular)
         {
-            Renewal.None when !delivered.Message.IsUnconfirmed => false,
-            Renewal.Late when isOpen => delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds,
-            _ => IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always),
-        };
+            return alert.Renewal == Renewal.Late
+                && delivered.Until - _firing.Now <= 2 * ClusterRuleEvaluator.Interval.TotalSeconds;
+        }
+        return IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always);
     }
 
     private bool IsResendDue(Delivery delivered) =>

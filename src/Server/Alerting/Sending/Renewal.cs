@@ -7,7 +7,5 @@ internal enum Renewal
 
     /// <summary>Only just before it expires.</summary>
     Late,
-
-    /// <summary>Not even after it has expired.</summary>
     None,
 }

@@ -135,17 +135,12 @@ internal sealed class SidecarGate
         page switch
         {
             _ when IsAlone => Renewal.Regular,
-            { State: PageState.Recovering } when LacksVotes && MayHaveEndedElsewhere(page) => Renewal.None,
+            { State: PageState.Recovering, LastSeen: null } when LacksVotes => Renewal.None,
             { State: PageState.Recovering or PageState.Paused, LastSeen: null } => Renewal.Late,
             { State: PageState.Recovering } or { IsProven: false } when LacksVotes => Renewal.Late,
             _ when _phase != Phase.Steady && !MayOpen(page) => Renewal.Late,
             _ => Renewal.Regular,
         };
-
-    /// <summary>A sidecar that was away has missed the end of the fault, or the pause that sets the hold-down. So the
-    /// sidecars end a page at different times if a member has gone or returned since then.</summary>
-    private bool MayHaveEndedElsewhere(Page page) =>
-        page.LastSeen is null || Snapshot.Members.Any(member => member.Since > page.Since - page.HoldDown);
 
     /// <summary>Whether this sidecar was away since it last saw the fault, and a voting one was not. What it saw while
     /// it looked again may have been left from its absence. The sidecar that has been steady for longest leaves no

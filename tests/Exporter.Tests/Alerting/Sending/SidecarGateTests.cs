@@ -84,32 +84,6 @@ public sealed class SidecarGateTests
     public void ARestoredPageIsRenewedEveryMinuteOnlyWhileItsFaultMayLast(PageState state, string renewal) =>
         Assert.Equal("++", Play("..", gate => $"{gate.GetRenewal(CreatePage(state))}" == renewal));
 
-    /// <summary>The members have answered without a break since the hold-down before the page began, or not quite.
-    /// </summary>
-    [Theory]
-    [InlineData("..l", PageState.Recovering, 60, "Late")]
-    [InlineData("..l", PageState.Recovering, 61, "None")]
-    [InlineData("..l", PageState.Paused, 61, "Regular")]
-    [InlineData("..l", PageState.Firing, 61, "Regular")]
-    [InlineData("...", PageState.Recovering, 61, "Regular")]
-    public void WithoutVotesAFaultThatIsGoneIsNotRenewedIfAMemberWasAway(
-        string network,
-        PageState state,
-        int holdDown,
-        string renewal
-    )
-    {
-        var began = Healthy().Members.Max(member => member.Since)!.Value.AddSeconds(60);
-        var page = CreatePage(state) with
-        {
-            Since = began,
-            LastSeen = began,
-            HoldDown = TimeSpan.FromSeconds(holdDown),
-        };
-
-        Assert.Equal('+', Play(network, gate => $"{gate.GetRenewal(page)}" == renewal)[^1]);
-    }
-
     /// <param name="regular">"+" where the alert is renewed every minute.</param>
     [Theory]
     [InlineData(PageState.Firing, ".ddd......", "++-----+++")]
