@@ -121,7 +121,7 @@ public sealed class SchedulerCollector(
         // The leader may be neither registered nor configured, so query it through a follower.
         var follower = connect(followers[0].Host);
         var forwarded = Complete(follower, await follower.GetLeaderStatsAsync(ct));
-        CountErrors([.. followers, (follower.Url, forwarded.Value is { IsFromLeader: true } ? forwarded.Value : null)]);
+        CountErrors([.. followers, (null, forwarded.Value is { IsFromLeader: true } ? forwarded.Value : null)]);
         if (forwarded.Value is { } leaderReading)
         {
             Apply(follower, leaderReading, isForwarded: true, forwarded.At);
@@ -144,12 +144,10 @@ public sealed class SchedulerCollector(
         (client.Url, Complete(client, await client.GetStatsAsync(ct)).Value);
 
     /// <summary>While volumes are at risk, a repair can lack shards that will return.</summary>
-    private void CountErrors(IEnumerable<(Uri Host, SchedulerReading? Reading)> round)
+    private void CountErrors(IEnumerable<(Uri? Host, SchedulerReading? Reading)> round)
     {
         var (total, isBlobLost) = _errors.Add(
-            from read in round
-            where read.Reading is not null
-            select (read.Host, read.Reading),
+            [.. from read in round where read.Reading is not null select (read.Host, read.Reading)],
             clock.Now
         );
         isBlobLost &= !state.Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk);

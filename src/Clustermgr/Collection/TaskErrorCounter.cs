@@ -8,25 +8,26 @@ namespace Clustermgr.Collection;
 /// <param name="start">The totals from before a reload.</param>
 internal sealed class TaskErrorCounter(TaskErrors? start)
 {
-    /// <summary>The last reading of each task, by scheduler. The leader has no address here, because it may be read
-    /// directly or through a follower.</summary>
-    private readonly Dictionary<(Uri? Follower, string Task), TaskReading> _last = [];
+    /// <summary>The last reading of each task, by scheduler.</summary>
+    private readonly Dictionary<(Uri? Scheduler, string Task), TaskReading> _last = [];
+
+    /// <summary>The leader that was last read directly. Forwarded readings are its own.</summary>
+    private Uri? _leader;
 
     private TaskErrors? _total = start;
 
+    /// <param name="round">A reading that a follower has forwarded has no host.</param>
     /// <returns>The new totals, and whether a blob was reported lost since a scheduler's previous reading.</returns>
-    public (TaskErrors Total, bool IsBlobLost) Add(
-        IEnumerable<(Uri Host, SchedulerReading Reading)> round,
-        DateTimeOffset at
-    )
+    public (TaskErrors Total, bool IsBlobLost) Add(List<(Uri? Host, SchedulerReading Reading)> round, DateTimeOffset at)
     {
         var (byTask, lostBlobs, isBlobLost) = (_total?.ByTask ?? [], _total?.LostBlobs, false);
         List<RequestCount?> deletions = [];
+        _leader = round.Find(read => read.Reading.IsFromLeader).Host ?? _leader;
         foreach (var (host, reading) in round)
         {
             foreach (var task in reading.Tasks)
             {
-                var key = (reading.IsFromLeader ? null : host, task.Task);
+                var key = (host ?? _leader, task.Task);
                 var last = _last.GetValueOrDefault(key);
                 _last[key] = task;
                 if (task.Errors is { } errors)
