@@ -30,8 +30,7 @@ public sealed class AccessCollector(
         var (began, lists) = (clock.Now, _round++ % ListingRounds == 0);
         var read = await budget.RunAsync(
             [.. state.Snapshot.Access.All],
-            (AccessRecord access) => ReadAsync(access, began, lists, ct),
-            ct
+            (AccessRecord access) => ReadAsync(access, began, lists, ct)
         );
         state.Apply(before => before with { At = clock.Now, Access = before.Access with { All = [.. read] } });
         return true;
@@ -73,7 +72,7 @@ public sealed class AccessCollector(
         }
         var (counters, failure) = await reader.ReadMetricsAsync(
             access.Url,
-            AccessCounters.ParseAsync,
+            (body, stop) => AccessCounters.ParseAsync(body, state.Snapshot.ClusterId, stop),
             isRetry: false,
             ct
         );

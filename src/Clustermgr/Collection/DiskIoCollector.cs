@@ -116,7 +116,7 @@ public sealed class DiskIoCollector(
 
     private async Task ReadAsync(List<string> hosts, CancellationToken ct)
     {
-        var samples = await budget.RunAsync(hosts, host => SampleAsync(host, ct), ct, MaxConcurrent);
+        var samples = await budget.RunAsync(hosts, host => SampleAsync(host, ct), MaxConcurrent);
         var records = Records;
         foreach (var (host, (counters, failure, at)) in hosts.Zip(samples))
         {

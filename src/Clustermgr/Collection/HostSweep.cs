@@ -36,7 +36,7 @@ internal sealed class HostSweep(
     {
         try
         {
-            await budget.RunAsync(hosts, ProbeFirstAsync, ct);
+            await budget.RunAsync(hosts, ProbeFirstAsync);
         }
         finally
         {
@@ -48,7 +48,7 @@ internal sealed class HostSweep(
     {
         if (await _isReached.Task)
         {
-            await budget.RunAsync(hosts, ProbeFirstAsync, ct);
+            await budget.RunAsync(hosts, ProbeFirstAsync);
         }
     }
 

@@ -23,32 +23,55 @@ public sealed class ProbeBudget
     public TimeSpan GetInterval(TimeSpan least) =>
         TimeSpan.FromSeconds(Math.Max(least.TotalSeconds, _blobnodes / PerSecond));
 
-    /// <summary>Runs one cluster's probes. A cluster never gets all concurrency slots, so that its timeouts cannot
-    /// delay other clusters.</summary>
+    /// <summary>Runs one cluster's probes. One of them always runs, so that the timeouts of other clusters cannot delay
+    /// it. Further ones run only while concurrency slots are free.</summary>
     public async Task<TResult[]> RunAsync<THost, TResult>(
         List<THost> hosts,
         Func<THost, Task<TResult>> probe,
-        CancellationToken ct,
         int maxShare = MaxShare
     )
     {
         var (results, next) = (new TResult[hosts.Count], -1);
         var share = Math.Clamp(MaxShare / Interlocked.Increment(ref _rounds), MinShare, maxShare);
+        List<Task> helpers = [];
         try
         {
-            await Task.WhenAll(hosts.Take(share).Select(_ => WorkAsync()));
+            await WorkAsync(AddHelpers);
             return results;
         }
         finally
         {
             Interlocked.Decrement(ref _rounds);
+            await Task.WhenAll(helpers);
         }
 
-        async Task WorkAsync()
+        void AddHelpers()
+        {
+            while (helpers.Count + 1 < share && next + 1 < hosts.Count && _running.Writer.TryWrite(true))
+            {
+                helpers.Add(HelpAsync());
+            }
+        }
+
+        async Task HelpAsync()
+        {
+            try
+            {
+                await WorkAsync(null);
+            }
+            finally
+            {
+                _running.Reader.TryRead(out _);
+            }
+        }
+
+        async Task WorkAsync(Action? whileProbing)
         {
             while (Interlocked.Increment(ref next) is var index && index < hosts.Count)
             {
-                results[index] = await RunOneAsync(() => probe(hosts[index]), ct);
+                var probing = probe(hosts[index]);
+                whileProbing?.Invoke();
+                results[index] = await probing;
             }
         }
     }

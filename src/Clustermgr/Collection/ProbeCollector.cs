@@ -200,7 +200,7 @@ public sealed class ProbeCollector(
     private async Task<bool> ProbeAsync(List<HostRecord> hosts, CancellationToken ct)
     {
         var (snapshot, now) = (state.Snapshot, clock.Now);
-        var results = await budget.RunAsync(hosts, host => ProbeAsync(host, now, ct), ct);
+        var results = await budget.RunAsync(hosts, host => ProbeAsync(host, now, ct));
         return Apply(
             hosts.Zip(
                 results,

@@ -32,6 +32,22 @@ public sealed class MessageLossTests
     [Fact]
     public async Task TheCountersOfARealAccessServiceShowThatKafkaHangs()
     {
+        var access = await ReadRecordingAsync(cluster: 1);
+
+        Assert.Equal((new(1746, 3), new(29, 2)), (access.Counters!.Deletions, access.Counters.RepairMessages));
+        Assert.Equal((access.ReadAt, access.ReadAt), (access.LostDeletions?.Last, access.LostRepairs?.Last));
+    }
+
+    [Fact]
+    public async Task TheMessagesThatAnotherClusterLosesDoNotCount()
+    {
+        var access = await ReadRecordingAsync(cluster: 2);
+
+        Assert.Equal((null, null), (access.LostDeletions, access.LostRepairs));
+    }
+
+    private static async Task<AccessRecord> ReadRecordingAsync(ulong cluster)
+    {
         var (access, at) = (new AccessRecord(new("http://10.4.0.1:9500"), IsCanary: false), Cluster.Start);
         foreach (var reading in Enumerable.Range(1, 3))
         {
@@ -39,10 +55,9 @@ public sealed class MessageLossTests
                 Path.Combine(AppContext.BaseDirectory, "Recordings", "busy", $"access-{reading}.prom")
             );
             at = at.AddSeconds(25);
-            access = access.Add(await AccessCounters.ParseAsync(page, TestContext.Current.CancellationToken), at, at);
+            var counters = await AccessCounters.ParseAsync(page, cluster, TestContext.Current.CancellationToken);
+            access = access.Add(counters, at, at);
         }
-
-        Assert.Equal((new(1746, 3), new(29, 2)), (access.Counters!.Deletions, access.Counters.RepairMessages));
-        Assert.Equal((at, at), (access.LostDeletions?.Last, access.LostRepairs?.Last));
+        return access;
     }
 }

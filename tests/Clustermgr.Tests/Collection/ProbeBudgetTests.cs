@@ -3,19 +3,21 @@ namespace Clustermgr.Tests.Collection;
 public sealed class ProbeBudgetTests
 {
     [Fact]
-    public async Task AClusterWhoseProbesHangLeavesSlotsForTheOthers()
+    public async Task ClustersWhoseProbesHangDelayNoOtherAndOpenFewConnections()
     {
+        const int Clusters = 300;
         var (budget, release, running) = (new ProbeBudget(), new TaskCompletionSource<int>(), 0);
-        var (hosts, ct) = (Enumerable.Range(0, 100).ToList(), TestContext.Current.CancellationToken);
+        var hosts = Enumerable.Range(0, 100).ToList();
 
-        var dark = budget.RunAsync(hosts, _ => Probe(), ct);
-        Assert.Equal(hosts, await budget.RunAsync(hosts, Task.FromResult, ct));
-        var second = budget.RunAsync(hosts, _ => Probe(), ct);
+        List<Task> dark = [.. Enumerable.Range(0, Clusters).Select(_ => budget.RunAsync(hosts, _ => Probe()))];
+        var healthy = budget.RunAsync(hosts, Task.FromResult);
 
-        Assert.Equal(ProbeBudget.MaxConcurrent, running);
+        Assert.True(healthy.IsCompleted);
+        Assert.Equal(hosts, await healthy);
+        Assert.Equal(ProbeBudget.MaxConcurrent + Clusters, running);
         release.SetResult(0);
-        await Task.WhenAll(dark, second);
-        Assert.Equal(200, running);
+        await Task.WhenAll(dark);
+        Assert.Equal(Clusters * hosts.Count, running);
 
         Task<int> Probe()
         {

@@ -15,7 +15,7 @@ public sealed class RequestCountersTests
         {
             await using var body = Open($"{name}-{sample}");
             var at = DateTimeOffset.UnixEpoch.AddMinutes(sample);
-            access = access.Add(await AccessCounters.ParseAsync(body, Ct), at, at);
+            access = access.Add(await AccessCounters.ParseAsync(body, null, Ct), at, at);
         }
 
         var (writes, reads, cutShort) = Assert.Single(access.Window.Samples).Traffic;

@@ -14,9 +14,8 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     private const int Limited = 552,
         Oversized = 553;
 
-    /// <summary>The status of a deletion whose message did not reach Kafka.</summary>
-    private const int NotDeleted = 226;
-
+    /// <summary>The failures are this cluster's deletions that did not reach Kafka. The successes may be another
+    /// cluster's.</summary>
     public RequestCount Deletions { get; init; }
 
     /// <summary>The messages that ask for the repair of a shard which a write or a read has missed.</summary>
@@ -29,8 +28,9 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     /// <summary>Whether requests are counted without their name, as metric_config.disable_api does.</summary>
     public bool HidesApi { get; init; }
 
+    /// <param name="cluster">The id of the cluster whose messages count; null while it is unknown.</param>
     /// <exception cref="InvalidDataException">The response is too large.</exception>
-    public static async Task<AccessCounters> ParseAsync(Stream body, CancellationToken ct)
+    public static async Task<AccessCounters> ParseAsync(Stream body, ulong? cluster, CancellationToken ct)
     {
         var (writes, reads, cutShort, startedAt) = (default(RequestCount), default(RequestCount), 0L, 0.0);
         var (hasSuccesses, hidesApi) = (false, false);
@@ -58,24 +58,27 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
                     || (api.EndsWith("access.alloc"u8) && responses.Status >= 500);
                 writes = isWrite ? writes.Add(responses) : writes;
                 reads = api.EndsWith("access.get"u8) ? reads.Add(responses) : reads;
-                if (api.EndsWith("access.delete"u8) && responses.Status is 200 or NotDeleted)
-                {
-                    var isLost = responses.Status == NotDeleted;
-                    deletions = deletions.Add(
-                        new RequestCount(isLost ? 0 : responses.Count, isLost ? responses.Count : 0)
-                    );
-                }
+                deletions =
+                    api.EndsWith("access.delete"u8) && responses.Status == 200 ? deletions.Add(responses) : deletions;
             }
 
-            // Every message is counted without a reason, and a lost one a second time.
             if (
                 line.StartsWith("blobstore_access_unhealth{"u8)
-                && FindLabel(line, "action=\""u8).SequenceEqual("repair.msg"u8)
+                && (cluster is null || (ulong.TryParse(FindLabel(line, "cluster=\""u8), out var id) && id == cluster))
             )
             {
                 var count = (long)(FindValue(line) ?? 0);
-                var isLost = FindLabel(line, "reason=\""u8).SequenceEqual("failed"u8);
-                repairs = repairs.Add(isLost ? new RequestCount(-count, count) : new RequestCount(count, 0));
+                var action = FindLabel(line, "action=\""u8);
+                if (action.SequenceEqual("delete.msg"u8) && FindLabel(line, "module=\""u8).SequenceEqual("PROXY"u8))
+                {
+                    deletions = deletions.Add(new RequestCount(0, count));
+                }
+                // Every message is counted without a reason, and a lost one a second time.
+                if (action.SequenceEqual("repair.msg"u8))
+                {
+                    var isLost = FindLabel(line, "reason=\""u8).SequenceEqual("failed"u8);
+                    repairs = repairs.Add(isLost ? new RequestCount(-count, count) : new RequestCount(count, 0));
+                }
             }
 
             if (
