@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Commands.RulesAndDashboards;
 internal static class OutputFile
 {
     /// <summary>Overwrites an existing file in place. A replaced file would lose its owner and mode, and a container
-    /// that mounts it would keep the old content. A file that the user may not write is replaced.</summary>
+    /// that mounts it would keep the old content.</summary>
     /// <exception cref="IOException">The file cannot be written, or is a device.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the file or its directory is denied.</exception>
     public static void Write(string path, byte[] content)
@@ -64,7 +64,7 @@ internal static class OutputFile
                 : null;
         }
         // File.Exists is also true for a symbolic link whose target is missing.
-        catch (Exception e) when (e is UnauthorizedAccessException or FileNotFoundException)
+        catch (FileNotFoundException)
         {
             return null;
         }
