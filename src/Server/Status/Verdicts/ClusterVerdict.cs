@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
@@ -53,8 +54,14 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return UiMessages.TestPageIsOpen;
         }
-        var diagnosis = status.Analysis.Diagnosis;
-        if (diagnosis.Holds(ConditionKind.WriteRequestsFail) || diagnosis.Holds(ConditionKind.ReadRequestsFail))
+        var analysis = status.Analysis;
+        if (
+            analysis.Clients.Shown is ({ Answer: ClientCan.Yes } or null, { Answer: ClientCan.Yes } or null)
+            && (
+                analysis.Diagnosis.Holds(ConditionKind.WriteRequestsFail)
+                || analysis.Diagnosis.Holds(ConditionKind.ReadRequestsFail)
+            )
+        )
         {
             return UiMessages.RequestsHaveFailed;
         }
