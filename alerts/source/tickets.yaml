@@ -155,7 +155,9 @@ groups:
     expr: |
       label_replace(max by (cluster, exported_cluster, task) (increase(clustermgr_task_errors_total[15m])) > 0
       unless on (cluster, exported_cluster, task) label_replace(last_over_time(clustermgr_disk_info{state=~"broken|repairing"}[5m])
-        or max by (cluster, exported_cluster) (last_over_time(clustermgr_blob_delete_failure_ratio[5m])) < 0.05, "task", "blob_delete", "", ""), "alertname", "RepairFailing", "", "")
+        or max by (cluster, exported_cluster) (last_over_time(clustermgr_blob_delete_failure_ratio[5m])) < 0.005
+        or max by (cluster, exported_cluster) (last_over_time(clustermgr_blob_delete_failure_ratio[5m])) <= 0.5
+          and max by (cluster, exported_cluster) (increase(clustermgr_task_errors_total{task="blob_delete"}[15m])) < 50, "task", "blob_delete", "", ""), "alertname", "RepairFailing", "", "")
     for: 30m
     labels: { severity: warning }
     annotations:

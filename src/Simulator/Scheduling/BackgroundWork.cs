@@ -41,6 +41,8 @@ internal sealed class BackgroundWork(SimulationState state)
     /// <summary>The share of deletions that fail on a healthy volume.</summary>
     public double FailingShare { get; set; } = TimeoutShare;
 
+    public int DeletionsPerSecond { get; set; } = 2;
+
     public TaskCounts GetCounts(string scheduler, string task) =>
         _counts.GetValueOrDefault((scheduler, task)) ?? (_counts[(scheduler, task)] = new());
 
@@ -72,7 +74,7 @@ internal sealed class BackgroundWork(SimulationState state)
         }
     }
 
-    /// <summary>Deletes two blobs a second. One write in four seconds is checked for a missed shard.</summary>
+    /// <summary>One write in four seconds is checked for a missed shard.</summary>
     private void Work()
     {
         state.Clock.Schedule(Tick, Work);
@@ -81,7 +83,7 @@ internal sealed class BackgroundWork(SimulationState state)
         {
             return;
         }
-        Consume(Delete, _deletions, Draw(IsBusy ? 4 : 0));
+        Consume(Delete, _deletions, Draw(IsBusy ? DeletionsPerSecond * Tick.Seconds : 0));
         Consume(Repair, _repairs, Draw(IsBusy ? _random.NextInt(2) : 0).FindAll(write => !IsWhole(write.Volume)));
     }
 

@@ -263,6 +263,9 @@ internal static class IncidentSteps
             case ["deletions", "fail", var percent]:
                 cluster.State.Work.FailingShare = Number(percent) / 100;
                 break;
+            case ["deletions", var perSecond]:
+                cluster.State.Work.DeletionsPerSecond = (int)Integer(perSecond);
+                break;
             case ["errors", var perSecond]:
                 cluster.SetRepairErrors(Number(perSecond));
                 break;
