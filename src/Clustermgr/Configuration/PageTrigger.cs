@@ -96,7 +96,7 @@ public sealed class PageTrigger
     );
     public static readonly PageTrigger NoAllocatableVolumes = new(
         300,
-        "the proxies still have volumes. While measured writes succeed, only the ticket NoIdleVolumes fires"
+        "the proxies still have volumes. While a blobnode is down, measured writes succeed and no IDC is full, only the ticket NoIdleVolumes fires"
     )
     {
         Page = PageKind.OutOfSpace,

@@ -41,8 +41,8 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         Assert.Null(fetched.Note);
         Assert.Equal(answers.Page.Alerts.Length, fetched.List.Of("prod").Count());
         var listed = JsonNode.Parse(answers.Bodies[ApiEndpoints.Clusters])!["clusters"]![0]!;
-        Assert.Equal((bool)listed["sidecar"]! ? 0 : 1, fetched.Reports.Count);
-        foreach (var report in fetched.Reports.Values)
+        Assert.Equal((bool)listed["sidecar"]!, fetched.FindReport("prod") is null);
+        if (fetched.FindReport("prod") is { } report)
         {
             Assert.StartsWith("prod: ", StatusText.Format([report], TerminalFormat.Pipe), StringComparison.Ordinal);
             var json = JsonNode.Parse(StatusJson.Format([report], Exit, indented: false))!["clusters"]![0]!;

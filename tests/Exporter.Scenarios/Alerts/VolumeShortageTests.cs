@@ -12,6 +12,7 @@ public sealed class VolumeShortageTests
     [Theory]
     [InlineData($"{Full}; {Traffic}; 2:00 failures 100", "access", "No client can write")]
     [InlineData(Full, "", "Writes at risk")]
+    [InlineData($"{Full}; {Traffic}", "access", "Writes at risk")]
     [InlineData("0:00 use hosts 2 1", "", "No client can write")]
     public void OutOfSpaceNamesTheIdcThatLacksHostsWithFreeChunks(string steps, string settings, string impact)
     {
@@ -69,19 +70,29 @@ public sealed class VolumeShortageTests
         Assert.True(analysis.Diagnosis.Holds(ConditionKind.NoIdleVolumes));
     }
 
+    [Fact]
+    public void AHostThatReturnsPagesNobodyUntilClustermgrHasCountedIt() =>
+        Assert.Empty(
+            Play(
+                "18:00",
+                $"{Traffic}; 1:00 host 1 off; 2:00-15:50 stat volume_stat.can_alloc_volume 0; 11:00 host 1 on",
+                "access refresh=300"
+            ).Paged
+        );
+
     [Theory]
     [InlineData("", false)]
     [InlineData("; 4:00 traffic 0", true)]
     public void SidecarsPageForALackOfIdleVolumesOnlyOnceTrafficEnds(string steps, bool pages) =>
         Assert.Equal(
             pages,
-            Play("4:50", $"{Maintenance}; {Traffic}{steps}", "access", ExporterPlacement.Sidecars).Paged.Count > 0
+            Play("6:10", $"{Maintenance}; {Traffic}{steps}", "access", ExporterPlacement.Sidecars).Paged.Count > 0
         );
 
     [Theory]
     [InlineData("3:30", false)] // as during a compaction
-    [InlineData("8:00", true)]
-    public void ALastingLackOfIdleVolumesPutsWritesAtRiskWithoutAPage(string at, bool isAtRisk)
+    [InlineData("6:40", true)]
+    public void ALackOfIdleVolumesPutsWritesAtRiskBeforeItPages(string at, bool isAtRisk)
     {
         var (analysis, paged) = Play(at, $"{NoneIdle}; {Traffic}");
 
@@ -92,23 +103,24 @@ public sealed class VolumeShortageTests
     [Theory]
     [InlineData(Maintenance, "", PageKind.HostsDown, "3:30")]
     [InlineData(Maintenance, "access", PageKind.HostsDown, "3:30")]
-    [InlineData($"{Maintenance}; {Traffic}; 5:00 traffic 0", "access", PageKind.HostsDown, "5:45")]
-    [InlineData($"{Maintenance}; {Traffic}; 5:00 failures 100", "access", PageKind.HostsDown, "5:20")]
+    [InlineData($"{Maintenance}; {Traffic}; 5:00 traffic 0", "access", PageKind.HostsDown, "7:00")]
+    [InlineData($"{Maintenance}; {Traffic}; 5:00 failures 100", "access", PageKind.HostsDown, "6:10")]
     [InlineData($"{Maintenance}; {Traffic}; 0:00 access shared on", "access", PageKind.HostsDown, "3:30")]
-    [InlineData($"{NoneIdle}; {Traffic}; 7:00 traffic 0", "access", PageKind.OutOfSpace, "7:45")]
+    [InlineData($"{NoneIdle}; {Traffic}", "access", PageKind.OutOfSpace, "7:20")]
+    [InlineData($"{Full}; {Traffic}; 1:00 host 6 off", "access", PageKind.HostsDown, "7:20")]
     // The exporter restarts, and then counts no write that succeeds.
     [InlineData(
         $"{Maintenance}; {Traffic}; 5:00 exporters resume; 5:00 traffic 0",
         "access",
         PageKind.HostsDown,
-        "5:45",
+        "6:45",
         Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         $"{Maintenance}; {Traffic}; 5:00 exporters resume; 5:00 failures 100",
         "access",
         PageKind.HostsDown,
-        "5:45",
+        "6:45",
         Traits = [Tier.Name, Tier.Sweeps]
     )]
     // Half of the parity is lost.
@@ -120,12 +132,24 @@ public sealed class VolumeShortageTests
     )]
     // Another obstacle.
     [InlineData($"{NoneIdle}; {Traffic}; 2:00-20:00 writable 0", "access", PageKind.OutOfSpace, "3:30")]
-    public void ALackOfIdleVolumesPagesWithoutFurtherDelayUnlessItIsSeenToBeHarmless(
+    public void ALackOfIdleVolumesPagesUnlessAHostIsStoppedAndWritesSucceed(
         string steps,
         string settings,
         PageKind page,
         string by
     ) => Assert.Equal([page], Play(by, steps, settings).Paged);
+
+    [Fact]
+    public void TheIncidentOfAClusterWithoutVolumesKeepsItsBegin()
+    {
+        const string Steps = "0:00-20:00 volumes none";
+        var (first, later) = (Play("2:00", Steps, "").Last, Play("4:00", Steps, "").Last);
+
+        Assert.Equal(FindBegin(first), FindBegin(later));
+
+        static DateTimeOffset FindBegin(ClusterAnalysis analysis) =>
+            analysis.Incidents.Single(incident => incident.Cause == "clients_hurt").Since;
+    }
 
     private static (ClusterAnalysis Last, HashSet<PageKind> Paged) Play(
         string duration,

@@ -104,15 +104,6 @@ public sealed record ClientAnalysis(
             || (Requests.Writes.Recent.All == 0 && DoesCanaryWork)
         );
 
-    /// <summary>Whether real writes succeed now, and have no obstacle other than a lack of idle volumes. The successes
-    /// of a shared access service may be another cluster's, and say nothing about an exhausted code mode.</summary>
-    internal bool WriteToHeldVolumes =>
-        Writes is { Answer: ClientCan.Yes, Obstacle: null or WriteObstacle.Volumes or WriteObstacle.Returning }
-        && Requests.Writes.IsFresh
-        && Requests.Measured.Any(access => Requests.GetVerdicts(access).Writes.IsFresh)
-        && WritesByMember.All(writes => writes?.Obstacle is null or WriteObstacle.Volumes)
-        && Snapshot.VolumeStock?.FindExhausted(Snapshot.CodeModes) is null or [];
-
     private bool DoesCanaryWork =>
         Snapshot.CanaryTries.Any(tries => tries is { Put.IsFailing: false, Get.IsFailing: false });
 

@@ -10,17 +10,12 @@ internal static class ClientConditions
 {
     /// <summary>Decides whether writes are rejected: for the cluster, or in a sidecar only for its own
     /// member.</summary>
-    /// <param name="lacksOnlyIdle"><see cref="ConditionAnalysis.LacksOnlyIdleVolumes"/></param>
-    public static IEnumerable<Condition> FindRejections(ClientAnalysis analysis, bool lacksOnlyIdle) =>
+    public static IEnumerable<Condition> FindRejections(ClientAnalysis analysis) =>
         analysis.Snapshot.Settings.Role is LoneSidecar
             ? analysis
                 .Snapshot.Members.Zip(analysis.WritesByMember)
-                .SelectMany(pair =>
-                    lacksOnlyIdle
-                        ? [ConditionKind.ClientTurnedAway.No.ForMember(pair.First.Name)]
-                        : FindRejectionsBy(analysis, pair.First, pair.Second)
-                )
-            : [lacksOnlyIdle ? ConditionKind.ClientsCannotWrite.No : FindCannotWrite(analysis)];
+                .SelectMany(pair => FindRejectionsBy(analysis, pair.First, pair.Second))
+            : [FindCannotWrite(analysis)];
 
     /// <summary>While all measured writes succeed, no client asks such a member.</summary>
     public static IEnumerable<Condition> FindUncounted(ClientAnalysis analysis) =>

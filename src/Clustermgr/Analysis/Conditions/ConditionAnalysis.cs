@@ -17,25 +17,25 @@ public sealed class ConditionAnalysis
         (Volumes, Clients) = (volumes, clients);
         var all = whole ?? this;
         Outages = whole?.Outages ?? CrashLoops.Advance(clients);
-        LacksOnlyIdleVolumes = whole is null
-            ? VolumeConditions.LacksOnlyIdleVolumes(clients, volumes)
-            : whole.LacksOnlyIdleVolumes;
         Conditions = !CanDecide
             ? []
-            :
-            [
-                .. QuorumConditions.Find(clients),
-                .. MemberConditions.Find(Raft, all.Raft),
-                .. ClientConditions.FindRejections(clients, LacksOnlyIdleVolumes is true),
-                .. ClientConditions.FindUncounted(all.Clients),
-                .. ClientConditions.FindCanaries(all.Clients),
-                .. VolumeConditions.Find(all.Clients, all.Volumes, LacksOnlyIdleVolumes),
-                .. HostConditions.Find(all.Services),
-                .. CrashLoops.Find(Outages.Values),
-                .. DiskHealthConditions.Find(all.Storage),
-                .. DiskConditions.Find(all.Storage),
-                .. TaskConditions.Find(all.Storage),
-            ];
+            : IdleVolumeShortage.Excuse(
+                [
+                    .. QuorumConditions.Find(clients),
+                    .. MemberConditions.Find(Raft, all.Raft),
+                    .. ClientConditions.FindRejections(clients),
+                    .. ClientConditions.FindUncounted(all.Clients),
+                    .. ClientConditions.FindCanaries(all.Clients),
+                    .. VolumeConditions.Find(all.Clients, all.Volumes),
+                    .. HostConditions.Find(all.Services),
+                    .. CrashLoops.Find(Outages.Values),
+                    .. DiskHealthConditions.Find(all.Storage),
+                    .. DiskConditions.Find(all.Storage),
+                    .. TaskConditions.Find(all.Storage),
+                ],
+                all.Clients,
+                all.Volumes
+            );
         Holding = [.. Conditions.Where(condition => condition.Holds)];
     }
 
@@ -55,11 +55,6 @@ public sealed class ConditionAnalysis
 
     /// <summary>The processes that are down, or were within the last minutes.</summary>
     public ImmutableDictionary<ProcessKey, OutageSeries> Outages { get; }
-
-    /// <summary>Whether no volume can be allocated, while clients are seen to write and the risk to data is not high.
-    /// This opens no page. The delays of the pages still run, so that they open as soon as the evidence ends.
-    /// Null while the first writes are being counted.</summary>
-    public bool? LacksOnlyIdleVolumes { get; }
 
     /// <summary>Empty until <see cref="CanDecide"/> is true; the rules keep the last values for a minute.</summary>
     public ImmutableArray<Condition> Conditions { get; }

@@ -10,51 +10,32 @@ namespace Clustermgr.Analysis.Conditions;
 
 internal static class VolumeConditions
 {
-    /// <summary>Enough to read the counters of an access service twice.</summary>
-    private static readonly TimeSpan WritesCountedWithin = TimeSpan.FromMinutes(1);
-
-    /// <param name="lacksOnlyIdle"><see cref="ConditionAnalysis.LacksOnlyIdleVolumes"/></param>
-    public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes, bool? lacksOnlyIdle) =>
+    public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes) =>
         [
             FindNoAllocatableVolumes(analysis.Raft),
-            ConditionKind.NoIdleVolumes.Decide(
-                lacksOnlyIdle,
-                () =>
-                    [
-                        "Writes are at risk: no volume can be allocated.",
-                        "Clients still write to the volumes that the proxies hold, until those are full.",
-                    ]
-            ),
             FindNoVolumes(analysis.Storage.Statistics),
             FindVolumesUnlocking(analysis.Storage),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
             .. FindStaleData(analysis.Raft),
             FindVolumesNearLoss(volumes, ConditionKind.VolumeAtRisk, left => left <= 0),
             FindVolumesNearLoss(volumes, ConditionKind.VolumeOneLossLeft, left => left == 1),
-            FindHighRisk(analysis, volumes, lacksOnlyIdle),
+            FindHighRisk(analysis, volumes),
         ];
-
-    /// <inheritdoc cref="ConditionAnalysis.LacksOnlyIdleVolumes"/>
-    public static bool? LacksOnlyIdleVolumes(ClientAnalysis analysis, VolumeAnalysis volumes) =>
-        !FindNoAllocatableVolumes(analysis.Raft).Holds || volumes.Risk.IsHigh ? false
-        : analysis.WriteToHeldVolumes ? true
-        : analysis.Requests.IsStarting && analysis.Snapshot.At - analysis.Snapshot.BeganAt < WritesCountedWithin ? null
-        : false;
 
     /// <summary>Whether the unavailable disks justify a page. An unknown risk does too, unless a faulty member is the
     /// reason why it is unknown.</summary>
-    private static Condition FindHighRisk(ClientAnalysis analysis, VolumeAnalysis volumes, bool? lacksOnlyIdle)
+    private static Condition FindHighRisk(ClientAnalysis analysis, VolumeAnalysis volumes)
     {
         var (snapshot, risk) = (analysis.Snapshot, volumes.Risk);
         var areWritesThreatened =
-            (
-                lacksOnlyIdle is false
-                && analysis.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes or WriteObstacle.CodeModes
-            ) || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0));
+            analysis.Writes
+                is { Obstacle: WriteObstacle.Hosts or WriteObstacle.CodeModes }
+                    or { Obstacle: WriteObstacle.Volumes, Answer: not ClientCan.Yes }
+            || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0));
         var isHidden = snapshot.LinearizableReadUp is not true || analysis.Raft.AreHeartbeatsUnreliable(snapshot.At);
         return ConditionKind.RiskHigh.Decide(
             risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),
-            isKnown: risk.UnknownReason is null && lacksOnlyIdle is not null
+            isKnown: risk.UnknownReason is null
         );
     }
 

@@ -35,6 +35,7 @@ internal static class Causes
             ExpiredSurge,
             BrokenInTwoIdcs,
             NoAllocatableVolumes,
+            NoIdleVolumes,
             NoVolumes,
             WritableSpaceCritical,
             NoSpareHost,

@@ -175,11 +175,7 @@ public static class IncidentFinder
                     ? (Impact.AllClients, Messages.NoClientCanWriteOrRead)
                 : (cause.Impact, cause.ImpactText);
         }
-        if (
-            impact > Impact.ClientsSoon
-            && analysis.LacksOnlyIdleVolumes is true
-            && explained.Exists(condition => condition.Kind == ConditionKind.NoAllocatableVolumes)
-        )
+        if (impact > Impact.ClientsSoon && explained.Exists(condition => condition.Kind == ConditionKind.NoIdleVolumes))
         {
             (impact, impactText) = (Impact.ClientsSoon, Messages.WritesAtRisk);
         }
@@ -263,7 +259,7 @@ public static class IncidentFinder
             [],
             null,
             Messages.FixedWritesAndReads,
-            analysis.GetBegin(ConditionKind.ClientsCannotWrite)
+            analysis.Clients.RejectingSince ?? analysis.GetBegin(ConditionKind.ClientsCannotWrite)
         )
         {
             Fault = why,

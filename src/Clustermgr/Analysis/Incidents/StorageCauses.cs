@@ -126,10 +126,7 @@ internal static class StorageCauses
             return [];
         }
         var fault = OfFullIdcs(analysis);
-        if (
-            analysis.LacksOnlyIdleVolumes is true
-            && analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoAllocatableVolumes) >= CompactionEndsWithin
-        )
+        if (analysis.Snapshot.At - analysis.GetBegin(ConditionKind.NoAllocatableVolumes) >= CompactionEndsWithin)
         {
             fault ??= new(Messages.NoVolumeAllocatable, new RemediationStep(RemediationAction.CheckVolumes));
         }

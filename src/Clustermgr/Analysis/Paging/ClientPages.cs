@@ -142,18 +142,12 @@ internal sealed class ClientPages(
         var fails =
             (analysis.Holds(ConditionKind.ClientsCannotWrite) && Clients.Assumed.Writes?.IsLasting is true)
             || analysis.Holds(ConditionKind.ClientTurnedAway)
-            || (analysis.LacksOnlyIdleVolumes is true && Clients.Assumed.Writes?.IsLasting is true)
             || (
                 isPartitioned
                 && analysis.NoLongerKnown.Any(past => past.Condition.Kind == ConditionKind.ClientsCannotWrite)
             );
         var trigger = isPartitioned ? PageTrigger.MemberIsolated : PageTrigger.ClientsCannotWrite;
-        return fails
-            ? Create(trigger, PageSubject.Clients, ConditionKind.ClientsCannotWrite) with
-            {
-                MayOpen = analysis.LacksOnlyIdleVolumes is false,
-            }
-            : null;
+        return fails ? Create(trigger, PageSubject.Clients, ConditionKind.ClientsCannotWrite) : null;
     }
 
     private PageCandidate Create(PageTrigger trigger, PageSubject subject, params ImmutableArray<ConditionKind> needs)

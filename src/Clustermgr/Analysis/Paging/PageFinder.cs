@@ -46,11 +46,7 @@ internal sealed class PageFinder(
             var condition = ConditionKind.Find(trigger.Key)!;
             foreach (var found in _storage.Find(condition, trigger, subject => GetKey(trigger, subject)))
             {
-                var symptom = found with
-                {
-                    Loop = FindLoop(new(ProcessKey.ProxiesOfIdc, found.Subject.Idc)),
-                    MayOpen = trigger != PageTrigger.NoAllocatableVolumes || analysis.LacksOnlyIdleVolumes is false,
-                };
+                var symptom = found with { Loop = FindLoop(new(ProcessKey.ProxiesOfIdc, found.Subject.Idc)) };
                 var candidates = Attribute(symptom).DefaultIfEmpty(symptom).ToList();
                 if (before.IsOpen(symptom.Key))
                 {
