@@ -20,8 +20,6 @@ internal sealed class SourceFlags
             + "the alerts that it sends (default: the built-in rules)."
     );
 
-    private readonly Option<string> _profile = new("--rules.profile") { Hidden = true };
-
     private readonly Option<string[]> _url = Flag.Texts(
         "--clustermgr.url=URL",
         "URL of a member to poll, instead of --config.file. Repeat it for every member of the cluster; a sidecar "
@@ -96,7 +94,7 @@ internal sealed class SourceFlags
     public SourceFlags(bool hidden = false, bool isOneOff = false, bool ofSite = false)
     {
         _isOneOff = isOneOff;
-        All = [_configFile, _profile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
+        All = [_configFile, Profile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
         foreach (var option in All)
         {
             option.Hidden |=
@@ -112,6 +110,8 @@ internal sealed class SourceFlags
     }
 
     public ImmutableArray<Option> All { get; }
+
+    public Option<string> Profile { get; } = new("--rules.profile") { Hidden = true };
 
     /// <summary>Returns --config.file and --rules.file from the command line only: environment variables may be meant
     /// for other commands.</summary>
@@ -220,5 +220,5 @@ internal sealed class SourceFlags
         return (key, Flag.Text($"{name}={value}", $"{description}. Example: {name}={example}"));
     }
 
-    public void CheckProfile(FlagValues values) => values.Read(_profile, ClassicRules.CheckProfile);
+    public void CheckProfile(FlagValues values) => values.Read(Profile, ClassicRules.CheckProfile);
 }

@@ -18,7 +18,6 @@ internal static class DemoCommand
             {
                 var options = serve.Read(values);
                 var scenarios = simulation.Read(values);
-                serve.Source.CheckProfile(values);
                 var warnings = values.Errors.Count > 0 ? [] : FlagValues.Take(values.Warnings);
                 return async ct =>
                 {
