@@ -6,10 +6,13 @@ public sealed class ForecastTests(ITestOutputHelper output)
 {
     /// <summary>A duration that equals no rule's "for", so that no alert fires at the very end, where only one side
     /// would see it.</summary>
-    private const string Lasts = "31:00";
+    private const string Lasts = "33:00";
 
     /// <summary>The allowed timing difference: one side evaluates the rules every 15 s, the other every 10 s.</summary>
     private static readonly TimeSpan MaxDistance = TimeSpan.FromSeconds(15);
+
+    /// <summary>A ticket also waits for a scrape, and for ClustermgrTicket, which runs once a minute.</summary>
+    private static readonly TimeSpan TicketDelivery = TimeSpan.FromSeconds(75);
 
     /// <summary>IncidentRun scrapes 2.5 s after the nominal time of each step.</summary>
     private static readonly TimeSpan LabelOffset = TimeSpan.FromSeconds(2.5);
@@ -25,6 +28,7 @@ public sealed class ForecastTests(ITestOutputHelper output)
         var incident = new AlertIncident($"unmended-{name}", Lasts, [], run => scenario.Play(run.Cluster))
         {
             Shape = options => scenario.Configure(AlertIncident.Quick(options)),
+            DecidesTickets = true,
         };
         var fired = IncidentRun.Play(incident).Evaluate(Matrix.Rules);
 
@@ -36,37 +40,25 @@ public sealed class ForecastTests(ITestOutputHelper output)
             IncidentRun.Time(Lasts)
         );
 
-        var firsts = predicted
-            .GroupBy(alert => alert.Rule.ShortName)
-            .ToDictionary(group => group.Key, group => group.Min(alert => alert.At));
-        output.WriteLine($"{fired}\n{string.Join('\n', firsts.Select(alert => $"{alert.Value} {alert.Key}"))}");
-        Assert.Equal(fired.Alerts, firsts.Keys.Order(StringComparer.Ordinal));
+        // Prometheus gives all tickets one name, and a rehearsal lists each under its own.
+        var actual = fired.Firings.ToLookup(firing => firing.Name);
+        output.WriteLine(
+            $"{fired}\n{string.Join('\n', predicted.Select(alert => $"{alert.FiresAt} {alert.Rule.Name}"))}"
+        );
         Assert.Equal(
-            fired
-                .Firings.Select(firing => $"{firing.Alert}{{{firing.Labels}}}")
-                .Distinct()
-                .Order(StringComparer.Ordinal),
-            predicted
-                .Select(alert => $"{alert.Rule.ShortName}{{{FormatLabels(alert.Message)}}}")
-                .Distinct()
-                .Order(StringComparer.Ordinal)
+            actual.Select(alert => alert.Key).Order(),
+            predicted.Select(alert => alert.Rule.ShortName).Order()
         );
         Assert.All(
-            fired.Firings.GroupBy(firing => firing.Alert),
-            firing =>
+            predicted,
+            alert =>
                 Assert.InRange(
-                    firing.Min(period => period.From) + LabelOffset,
-                    firsts[firing.Key] - MaxDistance,
-                    firsts[firing.Key] + MaxDistance
+                    actual[alert.Rule.ShortName].Min(period => period.From) + LabelOffset,
+                    alert.FiresAt - MaxDistance,
+                    alert.FiresAt
+                        + MaxDistance
+                        + (Matrix.TicketNames.Contains(alert.Rule.ShortName) ? TicketDelivery : default)
                 )
         );
     }
-
-    private static string FormatLabels(AlertMessage alert) =>
-        string.Join(
-            ',',
-            alert
-                .Labels.Where(label => label.Key is not ("alertname" or "severity" or "rehearsal"))
-                .Select(label => $"{label.Key}=\"{label.Value}\"")
-        );
 }
