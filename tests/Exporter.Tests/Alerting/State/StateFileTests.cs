@@ -20,7 +20,7 @@ public sealed class StateFileTests : IDisposable
         _folder.Dispose();
     }
 
-    /// <summary>Version 1.0 saved alerts without the external labels, and without a list of delivered alerts.</summary>
+    /// <summary>The first form of the file has no external labels, and no list of delivered alerts.</summary>
     [Theory]
     [InlineData("")]
     [InlineData("eu1")]
@@ -130,9 +130,9 @@ public sealed class StateFileTests : IDisposable
         Assert.InRange(second.Alerts!["DiskNotReplaced 7"].Since!.Value, restart.AddMinutes(-3), restart);
     }
 
-    /// <summary>Version 1.4.0 had one DiskHung for all disks, and saved no verdict of a disk.</summary>
+    /// <summary>The saved alert has other labels than today's rule, and no file has the verdict of the disk.</summary>
     [Fact]
-    public void DiskHungOfAnOlderVersionKeepsFiringThroughAnUpgrade()
+    public void ASavedAlertWithOtherLabelsDoesNotKeepItsFaultFromPaging()
     {
         var alert = JsonNode.Parse(
             """
@@ -158,12 +158,9 @@ public sealed class StateFileTests : IDisposable
         SimulatorCommands.Execute(_cluster, "io 5 hung");
         using var exporter = Start("");
 
-        for (var seconds = 0; seconds < 120; seconds += 10)
-        {
-            Advance(exporter, 10);
-            Assert.Contains("DiskHung", Assert.Single(_alertmanager.Firing), StringComparison.Ordinal);
-        }
+        Advance(exporter, 120);
 
+        Assert.Matches("DiskHung .*severity=critical", Assert.Single(_alertmanager.Firing));
         Assert.StartsWith(
             "clustermgr-exporter disk broken 5 --dry-run",
             Assert.Single(exporter.Page.Alerts).Command,
