@@ -30,19 +30,18 @@ mkdir -p "$out" "$work/state" "$work/sidecar"
 
 # One line for each alert with its severity and label names: as the rules declare it, and as it fired in the incidents.
 {
-  for profile in "" --profile=compact; do
-    { "${program[@]}" rules $profile 2>/dev/null || true; } |
-      awk '/- alert: / { name = substr($3, 11) } match($0, /labels: \{ severity: [a-z]+/) { print name, substr($0, RSTART + 20, RLENGTH - 20) }'
-  done
+  "${program[@]}" rules --watchdog |
+    awk '/- alert: / { name = substr($3, 11) } match($0, /labels: \{ severity: [a-z]+/) { print name, substr($0, RSTART + 20, RLENGTH - 20) }'
   sed -nE 's/^[0-9:]+ to [0-9:]+ +([a-z]+) +(\w+)\{(.*)\}$/\2 \1 \3/p' "$work/tests/Exporter.Scenarios/Alerts/timelines.txt" | sed -E 's/="[^"]*"//g'
 } | LC_ALL=C sort -u >"$out/alerts.txt"
+sed -n 's/^  - alert: Clustermgr//p' "$work/alerts/source/tickets.yaml" | LC_ALL=C sort >"$out/tickets.txt"
 
 # Later versions tell from these digests whether a site has changed its rules file.
 digests=src/Server/Alerting/Rules/released-rules.txt
-for file in "$work"/alerts/*.rules.yaml; do
-  digest=$(sha256sum <"$file" | cut -d' ' -f1)
-  grep -q "$digest" $digests || echo "$digest ${out##*/} ${file##*/}" >>$digests
-done
+rules=$work/alerts/clustermgr.rules.yaml
+digest=$(sha256sum <"$rules" | cut -d' ' -f1)
+grep -q "$digest" $digests || echo "$digest ${out##*/} ${rules##*/}" >>$digests
+sed -nE 's/.*clustermgr_exporter_rules_version.* > ([0-9]+)$/\1/p' "$rules" >"$out/rules-version.txt"
 
 grep -v '^ *description: [^|>]' "$work/docs/openapi.yaml" >"$out/openapi.yaml"
 

@@ -40,7 +40,7 @@ public sealed class HistoryFilesTests : IDisposable
     {
         foreach (var name in Files)
         {
-            var text = AlertFiles.Text($"tests/Exporter.Tests/Released/{name}");
+            var text = AlertFiles.Text($"tests/Exporter.Tests/Storage/Forms/history-first/{name}");
             state.Write(name, edit?.Invoke(text) ?? text);
         }
     }

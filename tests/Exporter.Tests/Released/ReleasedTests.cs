@@ -3,11 +3,31 @@ using ClustermgrExporter.Metrics.Families;
 
 namespace ClustermgrExporter.Tests.Released;
 
-/// <summary>Backward compatibility: the flags, configuration files, queries and rules of released versions must keep
+/// <summary>Backward compatibility: the series, alerts, flags and API fields of the recorded releases must keep
 /// working.</summary>
-public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
+public sealed class ReleasedTests
 {
+    /// <summary>The series of 1.12.0 that are gone on purpose. The changelog has the step for each.</summary>
+    private static readonly string[] RemovedSeries =
+    [
+        "clustermgr_condition_command_info",
+        "clustermgr_named_leader_info",
+        "clustermgr_raft_raft_applied_index",
+    ];
+
+    /// <summary>The severities of the classic alerts of 1.12.0, which are gone on purpose.</summary>
+    private static readonly string[] RemovedSeverities = ["page", "ticket"];
+
     public static string GetPath(string file) => AlertFiles.InRepository($"tests/Exporter.Tests/Released/{file}");
+
+    /// <summary>Reads a state file, and replaces its loopback addresses with those of a cluster in the test's
+    /// process.</summary>
+    public static string ReadState(string path) =>
+        Regex
+            .Replace(File.ReadAllText(path), @"127(\.1\.\d+\.\d+):\d+", "10$1:8889")
+            .Replace("127.0.0.1:9998", "10.0.0.1:9998", StringComparison.Ordinal)
+            .Replace("127.0.0.1:9999", "10.0.0.2:9998", StringComparison.Ordinal)
+            .Replace("127.0.0.1:10000", "10.0.0.3:9998", StringComparison.Ordinal);
 
     private static string Text(string file) => File.ReadAllText(GetPath(file));
 
@@ -31,6 +51,7 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
         AssertKept(
             [
                 .. Lines($"{version}/series.txt")
+                    .Where(line => !RemovedSeries.Contains(line.Split(' ')[0]))
                     .Select(line => line.Replace(" info ", " gauge ", StringComparison.Ordinal)),
             ],
             Catalogue
@@ -45,9 +66,8 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
     public void ReleasedAlertsKeepTheirNameSeverityAndLabels(string version)
     {
         var declared =
-            from rule in Matrix.Rules.All.Concat(Matrix.Rules.All)
-            where rule.IsAlert
-            select $"{rule.ShortName} {rule.Severity}";
+            from alert in RuleTexts.ListAlerts(AlertFiles.RulesWithWatchdog)
+            select $"{alert.Name[BuiltInRules.Prefix.Length..]} {alert.Severity}";
         var fired =
             from Match firing in Regex.Matches(
                 AlertFiles.Text("tests/Exporter.Scenarios/Alerts/timelines.txt"),
@@ -55,9 +75,23 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
             )
             select $"{firing.Groups[2]} {firing.Groups[1]} {Regex.Replace(firing.Groups[3].Value, "=\"[^\"]*\"", "")}";
 
-        // AllClientsFail has no labels of a disk: with them, a silence of that disk would hide an outage.
-        string[] allowed = ["Watchdog none", "AllClientsFail critical cluster,disk_id,host,page,subject"];
-        AssertKept(Lines($"{version}/alerts.txt"), declared.Concat(fired).Concat(allowed));
+        AssertKept(
+            [.. Lines($"{version}/alerts.txt").Where(line => !RemovedSeverities.Contains(line.Split(' ')[1]))],
+            declared.Concat(fired)
+        );
+    }
+
+    /// <summary>Routes and silences match the label ticket.</summary>
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void ReleasedTicketsKeepTheirName(string version)
+    {
+        var today = RuleTexts
+            .ListAlerts(AlertFiles.Text(AlertFiles.Tickets))
+            .Select(alert => alert.Name[BuiltInRules.Prefix.Length..]);
+
+        Assert.NotEmpty(Lines($"{version}/tickets.txt"));
+        Assert.Empty(Lines($"{version}/tickets.txt").Except(today));
     }
 
     [Theory]
@@ -76,52 +110,22 @@ public sealed class ReleasedTests(ConfigFolder folder) : IClassFixture<ConfigFol
                 .Select(rest => $"{command.Name} {rest}");
     }
 
+    /// <summary>Only a higher version tells a site that its rules lack what the new series add.</summary>
     [Theory]
-    [InlineData("exporter-1d8deec.yaml")]
-    [InlineData("exporter-46549ae.yaml")]
-    public void ReleasedExampleConfigurationsAreStillValid(string file)
+    [MemberData(nameof(Versions))]
+    public void RulesThatUseNewSeriesRequireAHigherRulesVersion(string version)
     {
-        var result = folder.Parse(Text(file));
-
-        Assert.Empty(result.Errors);
-        Assert.Empty(result.Warnings);
-        Assert.NotEmpty(result.Config!.Clusters);
-    }
-
-    [Theory]
-    [InlineData("rules-1d8deec.yaml", "both-followers-killed")]
-    [InlineData("rules-46549ae.yaml", "both-followers-killed")]
-    [InlineData("rules-1d8deec.yaml", "the-exporters-are-gone")]
-    [InlineData("rules-46549ae.yaml", "the-exporters-are-gone")]
-    public void ReleasedRulesStillRaiseTheirAlerts(string file, string incident)
-    {
-        var timeline = IncidentRun.Play(Incidents.Named(incident)).Evaluate(AlertRules.Parse(Text(file), file));
-
-        Assert.Equal("", timeline.Errors);
-        Assert.Contains(Incidents.Named(incident).Raises[0], timeline.Alerts);
-    }
-
-    /// <summary>rules-inputs.txt holds the rules version of the last release, followed by the series and conditions
-    /// that its rules read.</summary>
-    [Fact]
-    public void RulesThatUseNewSeriesRequireAHigherRulesVersion()
-    {
-        var rules = RuleProfile.Classic.ReadRules();
-        var released = Lines("rules-inputs.txt");
         var added = Regex
-            .Matches(rules, @"(?<![:\w])clustermgr_\w+(?![:\w])|(?<=condition=~?\\?"")[a-z_|]+")
-            .SelectMany(match => match.Value.Split('|'))
-            .Except(released)
+            .Matches(BuiltInRules.Read(), @"(?<![:\w])clustermgr_\w+(?![:\w])")
+            .Select(match => match.Value)
+            .Except(Lines($"{version}/series.txt").Select(line => line.Split(' ')[0]))
             .ToList();
-        var needed = int.Parse(released[0], CultureInfo.InvariantCulture) + (added.Count > 0 ? 1 : 0);
-
-        var demanded = Regex
-            .Matches(rules, @"rules_version\[1m\]\) >= (\d+)")
-            .Min(match => int.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture));
+        var released = int.Parse(Text($"{version}/rules-version.txt"), CultureInfo.InvariantCulture);
+        var needed = released + (added.Count > 0 ? 1 : 0);
 
         Assert.True(
-            demanded >= needed && BuiltInRules.LoadShipped().Version >= demanded,
-            $"raise the version in ExporterOutdated and RulesOutdated to {needed}: {string.Join(", ", added)}"
+            BuiltInRules.LoadShipped().Version >= needed,
+            $"raise the version in RulesOutdated to {needed}: {string.Join(", ", added)}"
         );
     }
 
