@@ -245,5 +245,12 @@ public sealed class PagerTests
         );
 
     private static ImmutableArray<SidecarRecord> CreatePeers(PageLabels[] clear, params string[] access) =>
-        [new("a", 1, SidecarState.Voting, new("prod", 9998, clear, [], [], "1", PolledAt: "now", Access: access))];
+        [
+            new(
+                "a",
+                1,
+                SidecarState.Voting,
+                new("prod", 9998, clear, [], [], PolledAt: "now", Access: access, NodeId: "1")
+            ),
+        ];
 }

@@ -25,7 +25,7 @@ public sealed class PrintedCommandTests
         };
         polled.Start().Run(20);
         var times = new SampleTimes();
-        var evaluator = new ClusterRuleEvaluator(Matrix.Rules, times, null);
+        var evaluator = new ClusterRuleEvaluator(BuiltInRules.LoadShipped(), times, null);
         var sample = times.Add(0, 60);
         evaluator.AddSamples(polled.Analysis, sample);
         var context = AlertTexts.CreateContext(
@@ -42,7 +42,7 @@ public sealed class PrintedCommandTests
         );
 
         var commands = Matrix
-            .Rules.All.Concat(Matrix.Rules.All)
+            .Rules.All.Concat(Matrix.Tickets.All)
             .SelectMany(rule => rule.Annotations)
             .Where(text => text.Key == "command")
             .Select(text => AlertTexts.Render(text.Value, context))

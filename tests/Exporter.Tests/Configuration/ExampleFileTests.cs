@@ -7,7 +7,12 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     private static readonly Dictionary<string, string> Environment = new() { ["CLUSTERMGR_SECRET"] = "s" };
 
     private static string Complete =>
-        Regex.Replace(Example, @"^#(?=alerting:|links:|paging:|- name:| {2,}(?:- )?\w+:)", "", RegexOptions.Multiline);
+        Regex.Replace(
+            Example,
+            @"^#(?=alerting:|links:|rules:|paging:|- name:| {2,}(?:- )?\w+:)",
+            "",
+            RegexOptions.Multiline
+        );
 
     private static string Locate()
     {
@@ -35,7 +40,7 @@ public sealed class ExampleFileTests(ConfigFolder folder) : IClassFixture<Config
     {
         var withDefaults = Regex.Replace(Example, @"(?m)^#(?=\w+: \d)", "");
         var config = ConfigLoader.Parse(withDefaults, "exporter.example.yaml", folder.Root, Environment).Config!;
-        var defaults = new ExporterConfig { Clusters = config.Clusters, RuleSettings = new(RuleProfile.Compact, []) };
+        var defaults = new ExporterConfig { Clusters = config.Clusters };
         Assert.Equal(defaults, config);
     }
 

@@ -245,7 +245,7 @@ public sealed class PeerDiscoveryTests : IDisposable
 
         var alone = await RunUntilAsync(registry, analysis => analysis.Diagnosis.Holds(ConditionKind.VoterMismatch));
 
-        // A follower's sidecar must detect the mismatch before NoLeader would fire, at 45 s.
+        // A follower's sidecar must detect the mismatch before a missing leader would page, at 45 s.
         Assert.InRange((_clock.GetUtcNow() - closedAt).TotalSeconds, 0, beside == 1 ? 75 : 45);
         Assert.Empty(alone.Incidents);
         Assert.StartsWith(

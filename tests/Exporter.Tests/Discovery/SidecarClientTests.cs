@@ -8,7 +8,7 @@ public sealed class SidecarClientTests
 {
     private const string Report = """
         {"sidecar":{"cluster":"prod","memberPort":9998,"nodeId":"2","clear":[],"sending":[],"peers":[],
-        "polledAt":"2026-01-01T00:00:00Z"}}
+        "polledAt":"2026-01-01T00:00:00Z","access":[]}}
         """;
 
     [Theory]
@@ -16,11 +16,11 @@ public sealed class SidecarClientTests
     [InlineData(200, "prod", "other", SidecarState.WithoutVote)]
     [InlineData(200, "9998", "9999", SidecarState.WithoutVote)]
     [InlineData(200, "2", "3", SidecarState.WithoutVote)]
-    [InlineData(200, "sidecar", "ofAnOlderVersion", SidecarState.WithoutVote)]
+    [InlineData(200, "sidecar", "unknown", SidecarState.WithoutVote)]
     [InlineData(200, "[]", "[null]", SidecarState.WithoutVote)]
     [InlineData(200, "[]", "null", SidecarState.WithoutVote)]
     [InlineData(200, "{", "<", SidecarState.WithoutVote)]
-    [InlineData(200, "polledAt", "ofAnOlderVersion", SidecarState.WithoutVote)]
+    [InlineData(200, "polledAt", "unknown", SidecarState.WithoutVote)]
     [InlineData(401, "prod", "prod", SidecarState.WithoutVote)]
     public async Task OnlyASidecarOfTheSameClusterHasAVote(int status, string old, string edited, SidecarState state)
     {

@@ -103,7 +103,7 @@ public sealed class FileWatcherTests : IDisposable
     [Fact]
     public async Task TruncatedRulesFileIsRejected()
     {
-        var rules = RuleProfile.Classic.ReadRules();
+        var rules = AlertFiles.RulesWithWatchdog;
         var file = _folder.Write("site.yaml", rules);
         File.AppendAllText(Path.Combine(_folder.Path, "exporter.yaml"), "rules_file: site.yaml\n");
         await using var running = await StartAsync();

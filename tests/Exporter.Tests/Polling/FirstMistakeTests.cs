@@ -31,10 +31,6 @@ public sealed class FirstMistakeTests : SimulatedPolling
             [("DiskBroken", false), ("MonitoringBlind", true)],
             input.GetSentPages(Matrix.Rules).Select(page => (page.Alert, page.To is null))
         );
-        Assert.Equal(
-            ["ClusterBlind"],
-            input.GetSentPages(Matrix.Rules).Where(page => page.To is null).Select(page => page.Alert)
-        );
     }
 
     [Fact]

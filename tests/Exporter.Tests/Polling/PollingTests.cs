@@ -206,7 +206,7 @@ public sealed class PollingTests
         polled.Members.Instead = (_, _, _) => throw ScriptedMembers.Refused;
         polled.Start().Run(20);
         Assert.All(polled.Members.Asked, asked => Assert.Equal("/stat", asked.Path));
-        Assert.Contains("ClusterBlind", polled.Analysis.FindAlerts().Select(finding => finding.Name));
+        Assert.Equal(PageKind.QuorumDown, Assert.Single(polled.Analysis.Paging.Pending).Page.Key.Kind);
         polled.Members.Instead = (_, _, _) => Healthy;
         polled.Run(11);
         Assert.True(polled.Analysis.Snapshot.LinearizableReadUp);
@@ -312,6 +312,7 @@ public sealed class PollingTests
         Assert.DoesNotContain("clustermgr_cluster_quorum_margin", polled.Page, StringComparison.Ordinal);
         Assert.DoesNotContain("clustermgr_member_safe_to_restart", polled.Page, StringComparison.Ordinal);
         Assert.Empty(polled.Analysis.Evaluated().Alerts);
+        Assert.Empty(polled.Analysis.Paging.Pending);
     }
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]

@@ -21,6 +21,7 @@ public sealed class VersionTests : SimulatedPolling
         Play("traffic 10", seconds: 120);
 
         Assert.Empty(Analysis.FindAlerts());
+        Assert.Empty(Analysis.Paging.Pending);
         Assert.All(Analysis.Snapshot.Members, member => Assert.Empty(member.Reading!.SchemaFindings));
         Assert.NotNull(Analysis.Snapshot.VolumeScan);
     }
@@ -72,6 +73,7 @@ public sealed class VersionTests : SimulatedPolling
 
         Assert.Empty(Analysis.Incidents);
         Assert.Empty(Analysis.FindAlerts());
+        Assert.Empty(Analysis.Paging.Pending);
         Polled.Run(120);
         Assert.Equal(0, Analysis.Snapshot.VolumeScan!.CountWithDataLeft(left => left < 6));
     }

@@ -91,14 +91,18 @@ public sealed class VolumeScanTests : IDisposable
         var disks = _cluster.GetDisksOfVolume(1).Take(6).ToList();
         disks.ForEach(disk => _cluster.SetDisk(disk, SimulatedDiskStatus.Broken));
         polled.Run(20);
-        var finding = Assert.Single(polled.Analysis.FindAlerts(), finding => finding.Name == "VolumeAtRisk");
-        Assert.Contains("The worst volume has no parity left (", finding.Sentence, StringComparison.Ordinal);
+        Assert.True(polled.Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk));
         _asked.Clear();
         polled.Run(620);
         Assert.Equal(7, _asked.Count); // after 10 minutes instead of 60
+        var finding = Assert.Single(
+            polled.Analysis.FindAlerts(),
+            alert => alert is { Name: "DataAtRisk", Subject: "volumes" }
+        );
+        Assert.Contains("The worst volume has no parity left (", finding.Sentence, StringComparison.Ordinal);
         disks.ForEach(disk => _cluster.SetDisk(disk, SimulatedDiskStatus.Normal));
         polled.Run(620);
-        Assert.DoesNotContain(polled.Analysis.FindAlerts(), finding => finding.Name == "VolumeAtRisk");
+        Assert.DoesNotContain(polled.Analysis.FindAlerts(), finding => finding.Name == "DataAtRisk");
     }
 
     [Fact]
@@ -202,6 +206,7 @@ public sealed class VolumeScanTests : IDisposable
         Fill(0.5);
         polled.Run(310);
         Assert.Empty(polled.Analysis.FindAlerts());
+        Assert.Empty(polled.Analysis.Paging.Pending);
         Assert.Contains(
             "clustermgr_hosts_short_of_chunks{cluster=\"prod-z0\"} 0\n",
             polled.Page,

@@ -18,7 +18,6 @@ public sealed class LayeringTests
         "Discovery",
         "Metrics",
         "Metrics.Families",
-        "Metrics.Classic",
         "Metrics.Telemetry",
         "Metrics.Exposition",
         "Alerting.Rules",

@@ -5,7 +5,7 @@ namespace ClustermgrExporter.Tests.Status;
 /// <summary>The overall health verdict that the status page, the API and the command line show for a cluster.</summary>
 public sealed class ClusterVerdictTests
 {
-    private static readonly Alert Page = new("NoLeader", Severity.Page, "", "No leader."),
+    private static readonly Alert Page = new("QuorumDown", Severity.Page, "", "No leader."),
         Ticket = new("MemberDown", Severity.Ticket, "c", "It is down.");
 
     [Fact]
@@ -83,8 +83,8 @@ public sealed class ClusterVerdictTests
             Verdict(whole with { Evaluated = null })
         );
         Assert.Equal(
-            (VerdictKind.Unknown, "cannot tell, a rule failed: NoLeader"),
-            Verdict(whole with { Evaluated = new AlertList([Page], "NoLeader") })
+            (VerdictKind.Unknown, "cannot tell, a rule failed: QuorumDown"),
+            Verdict(whole with { Evaluated = new AlertList([Page], "QuorumDown") })
         );
     }
 

@@ -47,12 +47,13 @@ internal sealed class RecordedCluster : IDisposable
         {
             Polled.Run(10);
             var publication = Polled.Registry.Clusters.Single().Publication;
-            var alerts = publication.Analysis.FindAlerts().Select(alert => alert with { FiredAt = Now });
-            publication.Publish(new([.. alerts], ""), isPreview: false);
+            var found = publication.Analysis.Evaluated().Evaluated!;
+            var alerts = found.Alerts.Select(alert => alert with { FiredAt = Now });
+            publication.Publish(found with { Alerts = [.. alerts], IsOneOffCheck = false }, isPreview: false);
         }
     }
 
-    /// <param name="isDated">False to leave faults.json without its time, as version 1.5.0 does.</param>
+    /// <param name="isDated">False to leave faults.json without its time, as its first form does.</param>
     public async Task RestartAsync(int seconds, string meanwhile = "", bool isDated = true)
     {
         await Task.WhenAll(_savers.Select(saver => saver.StopAsync(CancellationToken.None)));

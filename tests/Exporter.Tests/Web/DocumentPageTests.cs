@@ -153,7 +153,7 @@ public sealed class DocumentPageTests
         Assert.Contains("Accept-Language", response.Headers.Vary);
         Assert.Contains(language == "zh" ? ">English</a>" : ">中文</a>", page);
         Assert.Contains("clustermgr-exporter status --cluster=prod", page);
-        Assert.Contains("<h2 id=\"clustermgrquorumlost\">", page);
+        Assert.Contains("<h2 id=\"clustermgrquorumdown\">", page);
         Assert.Contains("<h2 id=\"clustermgrserviceoffline\">", page);
     }
 

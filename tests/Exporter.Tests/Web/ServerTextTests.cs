@@ -34,9 +34,8 @@ public sealed class ServerTextTests
         for (var step = 0; step < 24; step++)
         {
             polled.Run(10);
-            polled
-                .Registry.Clusters.Single()
-                .Publication.Publish(new([.. polled.Analysis.FindAlerts()], ""), isPreview: false);
+            var alerts = polled.Analysis.Evaluated().Evaluated! with { IsOneOffCheck = false };
+            polled.Registry.Clusters.Single().Publication.Publish(alerts, isPreview: false);
         }
 
         var incident = polled.Registry.Incidents.List().First().Id;
@@ -71,30 +70,6 @@ public sealed class ServerTextTests
             .Select(step => CommandText.GetCommand(step, polled.Analysis.Snapshot))
             .Concat(polled.Analysis.FindAlerts().Select(alert => alert.Command));
         Assert.All(commands.Where(command => command.Contains("pwd", StringComparison.Ordinal)), AssertIsQuoted);
-    }
-
-    [Fact]
-    public void AClassicAlertLeavesAnIdcOutOfItsCommandIfAShellWouldInterpretIt()
-    {
-        var clock = new ManualClock();
-        using var cluster = new SimulatedCluster(new() { RefreshInterval = TimeSpan.FromSeconds(10) }, clock);
-        var polled = new PollingFixture(
-            transport: _ => new Renaming(new SimulatorHandler([cluster], clock), "z0"),
-            clock: clock
-        )
-        {
-            Config = new() { Clusters = [StatusCliFixture.Config(cluster, "prod")] },
-        };
-        foreach (var disk in cluster.State.Inventory.Disks)
-        {
-            disk.Used += disk.Free;
-        }
-        SimulatorCommands.Execute(cluster, "disk 5 broken");
-        polled.Start().Run(120);
-
-        var alert = Assert.Single(polled.Analysis.FindAlerts(), alert => alert.Name == "RepairHasNoTarget");
-
-        Assert.Contains("disk list --state=broken", alert.Command, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -290,7 +290,7 @@ public sealed partial class StatusPageTests
             address =>
                 Assert.Matches(
                     @"^(\./|\?|#|assets/|api/|runbooks|"
-                        + @"(alerting(-reference|-classic)?|metrics|operations|sidecars|upgrading|limits)\.md)",
+                        + @"(alerting(-reference)?|metrics|operations|sidecars|upgrading|limits)\.md)",
                     address.Groups[1].Value
                 )
         );

@@ -1,4 +1,6 @@
+using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
+using static ClustermgrExporter.Tests.Support.SiteRules;
 
 namespace ClustermgrExporter.Tests.Alerting.Rules;
 
@@ -22,12 +24,28 @@ public sealed class CustomRulesTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void TheShippedRulesAreAllEvaluated()
+    public void ARulesFileWithTheShippedTextGivesTheBuiltInRules()
     {
-        var (rules, problems) = Parse(RuleProfile.Classic.ReadRules());
+        var (rules, problems) = Parse(BuiltInRules.Read());
+        var builtIn = BuiltInRules.LoadShipped();
+
         Assert.Empty(problems.Warnings);
         Assert.Empty(problems.Errors);
-        Assert.Equal(BuiltInRules.LoadShipped().All.Length, rules.All.Length);
+        Assert.Equal(builtIn.All.Select(Describe), rules.All.Select(Describe));
+        Assert.Equal(builtIn.Tickets.Rules.Order(), rules.Tickets.Rules.Order());
+        Assert.Equal(builtIn.Tickets.Labels, rules.Tickets.Labels);
+
+        static string Describe(Rule rule) =>
+            string.Join(
+                ' ',
+                [
+                    $"{rule.Name} {rule.For} {rule.KeepFiringFor}",
+                    .. rule.Labels.Select(label => $"{label}"),
+                    .. rule.Annotations.Select(text => text.Value.Text),
+                    .. rule.Reads.Select(read => $"{read}"),
+                    .. rule.Expression.All().Select(part => part.GetType().Name),
+                ]
+            );
     }
 
     [Theory]
@@ -219,9 +237,9 @@ public sealed class CustomRulesTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", "ends without ClustermgrWatchdog, the last rule")]
-    [InlineData("  - { alert: ClustermgrWatchdog, expr: vector(1) }\n", "is older than this exporter")]
-    public void RulesCheckWarnsAboutUnknownSeveritiesAndOutdatedOrTruncatedFiles(string last, string expected)
+    [InlineData("")]
+    [InlineData("  - { alert: ClustermgrRulesOutdated, expr: clustermgr_exporter_rules_version > 1 }\n")]
+    public void RulesCheckWarnsAboutUnknownSeveritiesAndOutdatedOrTruncatedFiles(string last)
     {
         _folder.Write("site.yaml", Head + OurRule.Replace("critical", "P1", StringComparison.Ordinal) + last);
         var file = _folder.Write(
@@ -232,7 +250,10 @@ public sealed class CustomRulesTests : IDisposable
         var warnings = CustomRules.Check(ConfigLoader.Load(file, new Dictionary<string, string>())).Warnings;
 
         Assert.Contains(warnings, line => line.Contains("severity P1 count as tickets", StringComparison.Ordinal));
-        Assert.Contains(warnings, line => line.Contains(expected, StringComparison.Ordinal));
+        Assert.Contains(
+            warnings,
+            line => line.Contains("older than this exporter, or cut off", StringComparison.Ordinal)
+        );
     }
 
     /// <summary>Sites often define one alert name twice, for two thresholds. Editing the file must not resolve either
@@ -288,14 +309,14 @@ public sealed class CustomRulesTests : IDisposable
     }
 
     [Fact]
-    public void MissingRulesFileErrorSuggestsAProfile()
+    public void MissingRulesFileErrorSuggestsTheBuiltInRules()
     {
         var file = _folder.Write(
             "exporter.yaml",
             "rules_file: none.yaml\nclusters: [{ name: a, members: [\"http://a:1\"] }]\n"
         );
         Assert.Equal(
-            $"{file}:1: rules_file \"none.yaml\": no such file; restore it, or set rules.profile instead of a rules file",
+            $"{file}:1: rules_file \"none.yaml\": no such file; restore it, or use the built-in rules",
             Assert.Single(ConfigLoader.Load(file, new Dictionary<string, string>()).Errors)
         );
     }
@@ -310,20 +331,13 @@ public sealed class CustomRulesTests : IDisposable
         Assert.DoesNotContain(read.Problems.Errors, error => error.Contains("blank", StringComparison.Ordinal));
     }
 
-    private static (AlertRules Rules, ConfigResult Problems) Parse(string text)
-    {
-        var problems = new ConfigProblems("site.yaml");
-        var rules = CustomRules.Parse(text, problems);
-        return (rules, problems.ToResult(new ExporterConfig { Clusters = [] }));
-    }
-
     [Theory]
     [InlineData("query_offset: 1m")]
     [InlineData("limit: 10")]
     public void UnsupportedGroupKeyCausesAWarning(string line)
     {
         var (_, problems) = Parse(
-            AlertFiles.Text(AlertFiles.Rules).Replace("  interval: 1m", $"  {line}", StringComparison.Ordinal)
+            AlertFiles.Text(AlertFiles.Rules).Replace("  interval: 30s", $"  {line}", StringComparison.Ordinal)
         );
 
         Assert.Contains($"{line.Split(':')[0]} is ignored", Assert.Single(problems.Warnings), StringComparison.Ordinal);

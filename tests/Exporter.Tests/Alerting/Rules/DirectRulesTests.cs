@@ -14,7 +14,7 @@ public sealed class BuiltInRulesTests
             .Matches(block, @"^\| (Clustermgr\w+) \|", RegexOptions.Multiline)
             .Select(row => row.Groups[1].Value);
         Assert.Equal(
-            BuiltInRules.LoadShipped().All.Where(rule => rule.Traits.NeedsPrometheus).Select(rule => rule.Name),
+            BuiltInRules.LoadShipped().All.Where(rule => rule.NeedsPrometheus).Select(rule => rule.Name),
             named
         );
 
@@ -25,18 +25,15 @@ public sealed class BuiltInRulesTests
             .Where(rule => rule.IsAlert)
             .Select(rule => rule.Name);
         Assert.Equal(
-            PromtoolRules.Shipped.Alerts.Select(name => AlertTimeline.Prefix + name).Order(StringComparer.Ordinal),
+            AlertFiles.AlertNames.Except([Ticket.AlertName, "ClustermgrWatchdog"]).Order(StringComparer.Ordinal),
             sent.Concat(named).Order(StringComparer.Ordinal)
         );
         Assert.Equal(
             [
-                "ClustermgrClusterUnwatched",
                 "ClustermgrConfigNotLoaded",
                 "ClustermgrExporterCertificateExpires",
                 "ClustermgrExporterImpaired",
-                "ClustermgrExporterOutdated",
                 "ClustermgrRulesOutdated",
-                "ClustermgrWatchdog",
                 "clustermgr:url",
             ],
             BuiltInRules.SelectExporterRules(shipped).All.Select(rule => rule.Name).Order(StringComparer.Ordinal)

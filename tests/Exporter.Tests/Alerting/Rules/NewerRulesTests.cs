@@ -3,7 +3,8 @@ namespace ClustermgrExporter.Tests.Alerting.Rules;
 /// <summary>Tests a rules file that is newer than the exporter, as after a rollback.</summary>
 public sealed class NewerRulesTests
 {
-    private const string Anchor = "or cluster:clustermgr_condition:sum";
+    /// <summary>A part of the rule QuorumDown.</summary>
+    private const string Anchor = """last_over_time(clustermgr_page{page="quorum_down"}[5m]) == 0""";
 
     [Theory]
     [InlineData(Anchor, $"{Anchor} or clustermgr_future")]
@@ -11,14 +12,13 @@ public sealed class NewerRulesTests
     [InlineData("clustermgr_exporter_url_info)", "clustermgr_exporter_url_info or clustermgr_exporter_future)")]
     public void UnknownSeriesInARuleCausesAWarningAndEvaluatesAsEmpty(string old, string edited)
     {
-        var problems = new ConfigProblems("site.yaml");
+        var (rules, problems) = SiteRules.Parse(Edit(old, edited));
 
-        var rules = CustomRules.Parse(Edit(old, edited), problems);
-
-        Assert.Equal(BuiltInRules.LoadShipped().All.Length, rules.All.Length);
-        Assert.Contains("_future", Assert.Single(problems.ToResult(null).Warnings), StringComparison.Ordinal);
-        var result = OneOffCheck.Evaluate(rules, ClusterDiagram.Cluster("1L 2x 3x"));
-        Assert.Contains("QuorumLost", result.Alerts.Select(alert => alert.Name));
+        Assert.Equal(BuiltInRules.LoadShipped().All.Length, rules.All.Count(rule => !BuiltInRules.IsWatchdog(rule)));
+        Assert.Contains("_future", Assert.Single(problems.Warnings), StringComparison.Ordinal);
+        var polled = ClusterDiagram.Cluster("1L 2x 3x");
+        var result = OneOffCheck.Evaluate(rules, new(polled.Snapshot, polled.Memory with { IsOneOffCheck = true }));
+        Assert.Contains("QuorumDown", result.Alerts.Select(alert => alert.Name));
         Assert.Equal("", result.Failure);
     }
 
@@ -50,7 +50,7 @@ public sealed class NewerRulesTests
 
     private static string Edit(string old, string edited)
     {
-        var text = RuleProfile.Classic.ReadRules();
+        var text = AlertFiles.RulesWithWatchdog;
         Assert.Contains(old, text, StringComparison.Ordinal);
         return text.Replace(old, edited, StringComparison.Ordinal);
     }

@@ -50,9 +50,7 @@ public sealed class RuleLimitsTests
 
     private static (AlertRules Rules, string Problems) Parse(string text)
     {
-        var problems = new ConfigProblems("rules.yaml");
-        var rules = CustomRules.Parse(text, problems);
-        var result = problems.ToResult(null);
+        var (rules, result) = SiteRules.Parse(text);
         return (rules, string.Join('\n', result.Errors.Concat(result.Warnings)));
     }
 }

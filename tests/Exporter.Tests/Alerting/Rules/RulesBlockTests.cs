@@ -1,10 +1,12 @@
+using ClustermgrExporter.Alerting.Rules.Editing;
+using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
+
 namespace ClustermgrExporter.Tests.Alerting.Rules;
 
 /// <summary>The block rules of the configuration.</summary>
 public sealed class RulesBlockTests : IDisposable
 {
-    private const string Compact = "rules: { profile: compact }";
-
     private readonly TempFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -13,7 +15,7 @@ public sealed class RulesBlockTests : IDisposable
     public void AMisspelledSeverityOfAPageCausesAWarning() =>
         Assert.Contains(
             "critcal",
-            Assert.Single(Load("rules: { profile: compact, set: { QuorumDown: { severity: critcal } } }").Warnings),
+            Assert.Single(Load("rules: { set: { QuorumDown: { severity: critcal } } }").Warnings),
             StringComparison.Ordinal
         );
 
@@ -21,7 +23,7 @@ public sealed class RulesBlockTests : IDisposable
     public void ASelectorReachesEveryQueryForTheTextOfAnAlert() =>
         Assert.DoesNotMatch(
             """clustermgr_(ticket|page_info)\{(?![^}]*job=)""",
-            CommandOutput.Run("rules", "--profile=compact", "--selector=job=\"a\"").Output
+            CommandOutput.Run("rules", "--selector=job=\"a\"").Output
         );
 
     [Theory]
@@ -34,7 +36,7 @@ public sealed class RulesBlockTests : IDisposable
         var incident = IncidentTable.Create([$"direct {fault}", "20:00", "", $"1:00 {fault}", ""]);
         var scraped = Matrix.Timeline(incident).Firings.Where(alert => alert.To >= TimeSpan.FromMinutes(19.5));
 
-        var direct = Play(Compact, 20, fault).Alerts.Where(alert => alert.IsFiring).Select(alert => alert.SentLabels);
+        var direct = Play("", 20, fault).Alerts.Where(alert => alert.IsFiring).Select(alert => alert.SentLabels);
 
         Assert.NotEmpty(direct);
         Assert.Equal(
@@ -54,16 +56,16 @@ public sealed class RulesBlockTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", "ClustermgrMemberDown ticket")]
-    [InlineData("rules_file: compact.yaml", "ClustermgrMemberDown warning")]
-    [InlineData(Compact, "ClustermgrTicket warning")]
-    [InlineData("rules: { profile: compact, set: { Ticket: { severity: info } } }", "ClustermgrTicket info")]
-    [InlineData("rules: { profile: compact, set: { MemberDown: { for: 1h } } }", "")]
-    [InlineData("rules: { profile: compact, drop: [MemberDown] }", "")]
-    [InlineData("rules: { profile: compact, drop: [MemberDown, ClustermgrMemberDown] }", "")]
-    [InlineData("rules: { profile: compact, set: { Ticket: { for: 1w } } }", "")]
-    [InlineData("rules: { profile: compact, set: { Ticket: { for: 0 } } }", "ClustermgrTicket warning")]
-    public void OnlyTheBlockRenamesOrChangesATicket(string settings, string expected)
+    [InlineData("", "ClustermgrTicket warning")]
+    [InlineData("rules_file: site.yaml", "ClustermgrTicket warning")]
+    [InlineData("rules_file: site.yaml\nrules: { drop: [MemberDown] }", "")]
+    [InlineData("rules: { set: { Ticket: { severity: info } } }", "ClustermgrTicket info")]
+    [InlineData("rules: { set: { MemberDown: { for: 1h } } }", "")]
+    [InlineData("rules: { drop: [MemberDown] }", "")]
+    [InlineData("rules: { drop: [MemberDown, ClustermgrMemberDown] }", "")]
+    [InlineData("rules: { set: { Ticket: { for: 1w } } }", "")]
+    [InlineData("rules: { set: { Ticket: { for: 0 } } }", "ClustermgrTicket warning")]
+    public void ATicketIsSentAsClustermgrTicketWithTheChangesOfTheBlock(string settings, string expected)
     {
         var firing = Play(settings, 9, "kill 3").Alerts.Where(alert => alert is { IsFiring: true, Name: "MemberDown" });
 
@@ -79,7 +81,7 @@ public sealed class RulesBlockTests : IDisposable
     [InlineData(4, "kill 2 3", "QuorumDown", true)]
     public void APageIsListedOnceWithItsIncident(int minutes, string fault, string name, bool isFiring)
     {
-        var status = Play(Compact, minutes, fault);
+        var status = Play("", minutes, fault);
 
         var page = Assert.Single(status.Alerts, alert => alert.IsPage);
         Assert.Equal((name, isFiring), (page.Name, page.IsFiring));
@@ -95,7 +97,7 @@ public sealed class RulesBlockTests : IDisposable
     [InlineData("disk 5 repairing", "")]
     public void AOneOffCheckNamesThePageThatThePagerWillShow(string fault, string page)
     {
-        var fixture = new StatusCliFixture { Rules = new(RuleProfile.Compact, []) };
+        var fixture = new StatusCliFixture();
         using var cluster = fixture.Simulated();
         SimulatorCommands.Execute(cluster, fault);
         fixture.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -117,11 +119,11 @@ public sealed class RulesBlockTests : IDisposable
 
     [Theory]
     [InlineData("", true)]
-    [InlineData("drop: [DiskBroken]", false)]
-    [InlineData("set: { DiskBroken: { severity: warning } }", false)]
-    public void TheStatusPageShowsOnlyAPageThatTheSiteSends(string change, bool pages)
+    [InlineData("rules: { drop: [DiskBroken] }", false)]
+    [InlineData("rules: { set: { DiskBroken: { severity: warning } } }", false)]
+    public void TheStatusPageShowsOnlyAPageThatTheSiteSends(string settings, bool pages)
     {
-        var status = Play($"rules: {{ profile: compact, {change} }}", 2, "disk 5 broken");
+        var status = Play(settings, 2, "disk 5 broken");
 
         Assert.Equal(
             pages,
@@ -134,31 +136,56 @@ public sealed class RulesBlockTests : IDisposable
     public void RulesPrintsTheSideOfPrometheus()
     {
         var file = Write(
-            "rules: { profile: compact, set: { DiskBroken: { severity: warning }, Ticket: { for: 1h } }, "
-                + "drop: [MemberDown] }"
+            "rules: { set: { DiskBroken: { severity: warning }, Ticket: { for: 1h } }, " + "drop: [MemberDown] }"
         );
 
         var (exit, output, _) = CommandOutput.Run("rules", $"--config.file={file}");
 
         Assert.Equal(ExitCodes.Done, exit);
         Assert.Equal(
-            CommandOutput.Run("rules", "--profile=compact", "--set=DiskBroken.severity=warning").Output,
+            CommandOutput.Run("rules", "--set=DiskBroken.severity=warning").Output,
             output[..output.LastIndexOf("# Generated from", StringComparison.Ordinal)]
         );
     }
 
     [Theory]
-    [InlineData("rules: { profile: small }", "write compact or classic")]
-    [InlineData("rules: { profile: compact, drop: [MemberDwn] }", "MemberDown")]
-    [InlineData("rules: { profile: compact, set: { QuorumDown: { for: 1m } } }", "set paging.delays")]
-    [InlineData("rules: { profile: compact, set: { MemberDown: { severity: critical } } }", "the label ticket")]
-    [InlineData("rules: { profile: compact, drop: [BlobsLost] }\nrules_file: compact.yaml", "remove one of the two")]
+    [InlineData("rules: { drop: [MemberDwn] }", "MemberDown")]
+    [InlineData("rules: { set: { QuorumDown: { for: 1m } } }", "set paging.delays")]
+    [InlineData("rules: { set: { MemberDown: { severity: critical } } }", "the label ticket")]
+    [InlineData("rules: { drop: [BlobsLost] }\nrules_file: site.yaml", "remove one of the two")]
     public void AMistakeIsReportedWithItsLineAndTheNextStep(string settings, string advice) =>
         Assert.Matches($"exporter.yaml:2: .*{advice}", Assert.Single(Load(settings).Errors));
 
+    public static TheoryData<string, string> Thresholds =>
+        [.. RuleThresholds.All.Select(threshold => (threshold.Alert, threshold.Name))];
+
+    [Theory]
+    [MemberData(nameof(Thresholds))]
+    public void AThresholdChangesOneNumberOfItsRule(string alert, string name)
+    {
+        var threshold = RuleThresholds.All.Single(known => (known.Alert, known.Name) == (alert, name));
+        foreach (var bound in (double[])[threshold.Min, threshold.Max])
+        {
+            var value = bound.ToString(CultureInfo.InvariantCulture);
+            var loaded = Load($"rules: {{ set: {{ {alert}: {{ {name}: {value} }} }} }}");
+
+            Assert.Empty(loaded.Errors.Concat(loaded.Warnings));
+            var (shipped, changed) = Assert.Single(
+                BuiltInRules.LoadShipped().All.Zip(BuiltInRules.Load(loaded.Config!).All),
+                pair => !GetNumbers(pair.First).SequenceEqual(GetNumbers(pair.Second))
+            );
+            Assert.Equal(alert, changed.ShortName);
+            var numbers = GetNumbers(shipped).Zip(GetNumbers(changed));
+            Assert.Equal(bound, Assert.Single(numbers, pair => pair.First != pair.Second).Second);
+        }
+
+        static IEnumerable<double> GetNumbers(Rule rule) =>
+            rule.Expression.All().OfType<NumberExpression>().Select(number => number.EvaluateScalar(default!));
+    }
+
     private string Write(string settings)
     {
-        _folder.Write("compact.yaml", RuleProfile.Compact.ReadRules());
+        _folder.Write("site.yaml", BuiltInRules.Read());
         return _folder.Write("exporter.yaml", $"clusters: [{{ name: prod, beside: http://127.0.0.1:1 }}]\n{settings}");
     }
 

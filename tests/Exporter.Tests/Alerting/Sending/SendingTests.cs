@@ -189,7 +189,7 @@ public sealed class SendingTests : IDisposable
                 expr: |
                   max by (cluster, peer) (last_over_time(voter[1m]))
                   or last_over_time(peer:voter:last[5m]) unless on (cluster) last_over_time(voter[1m])
-              - alert: ClustermgrQuorumLost
+              - alert: ClustermgrNoQuorum
                 expr: |
                   count by (cluster) (peer:voter:last == 1) > 1
                   and on (cluster) max by (cluster) (last_over_time(up[1m])) == 0

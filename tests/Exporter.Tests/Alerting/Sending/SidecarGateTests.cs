@@ -12,8 +12,9 @@ public sealed class SidecarGateTests
         [],
         ["alertname=ClustermgrDiskHung", "alertname=ClustermgrQuorumDown"],
         [],
-        "1",
-        PolledAt: "now"
+        PolledAt: "now",
+        Access: [],
+        NodeId: "1"
     );
 
     /// <param name="network">"." all is well; "a" Alertmanager fails; "l" the same, and the peers need a login; "p" the
@@ -48,7 +49,7 @@ public sealed class SidecarGateTests
     [InlineData("cc...........", 600, PageKind.DiskHung, '-')]
     [InlineData("cc...........", 100, PageKind.DiskHung, '+')] // the peer was cut off too
     [InlineData("cc...........", 140, PageKind.DiskHung, '+')] // or may have been
-    [InlineData("cc...........", null, PageKind.DiskHung, '+')] // the peer is older, or cannot send
+    [InlineData("cc...........", null, PageKind.DiskHung, '+')] // the peer cannot send
     [InlineData("cc..........l", 600, PageKind.DiskHung, '+')]
     [InlineData("cc..........p", 600, PageKind.DiskHung, '+')]
     [InlineData("cc...........", 600, PageKind.MonitoringBlind, '+')]

@@ -17,7 +17,7 @@ public sealed class FaultFileTests
         Assert.Equal(cause, recorded.Polled.Analysis.Incidents.SingleOrDefault()?.Cause);
     }
 
-    /// <summary>After a rollback to 1.4.0, faults.json stays as it is until the next upgrade.</summary>
+    /// <summary>The first form of faults.json has no time of its own, so the time of the file counts.</summary>
     [Theory]
     [InlineData("kill 2 3", "start 2 3", true)]
     [InlineData("kill 2 3", "start 2 3", false, Traits = [Tier.Name, Tier.Sweeps])]

@@ -38,18 +38,13 @@ public sealed class LeaderCommandTests : IDisposable
                     "node": "1",
                     "member": "10.0.0.1:9998",
                     "term": "7",
-                    "transferTo": null,
-                    "transfer_to": null
+                    "transferTo": null
                   },
                   "followers": [
                     "10.0.0.2:9998",
                     "10.0.0.3:9998"
                   ],
                   "couldLead": [
-                    "3",
-                    "2"
-                  ],
-                  "could_lead": [
                     "3",
                     "2"
                   ]

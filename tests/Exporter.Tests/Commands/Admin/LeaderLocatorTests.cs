@@ -26,7 +26,7 @@ public sealed class LeaderLocatorTests
         cluster.Kill(3);
         _fixture.Clock.Advance(TimeSpan.FromMinutes(1));
         var findings = RunStatus(cluster, 1).Status.Evaluated!.Alerts;
-        Assert.Equal(["NoQuorumMargin", "MemberDown"], findings.Select(finding => finding.Name));
+        Assert.Equal(["MemberFault", "MemberDown"], findings.Select(finding => finding.Name));
         Assert.StartsWith("Degraded: 10.0.0.3:9998 is down. ", findings[1].Sentence, StringComparison.Ordinal);
     }
 

@@ -57,9 +57,7 @@ public sealed class MemberCommandTests : IDisposable
                   "state": "replicate",
                   "lagEntries": 0,
                   "heard": null,
-                  "answers": "ok",
-                  "raft_host": "10.0.0.1:10110",
-                  "lag_entries": "0"
+                  "answers": "ok"
                 },
                 {
                   "node": "2",
@@ -69,15 +67,10 @@ public sealed class MemberCommandTests : IDisposable
                   "state": "replicate",
                   "lagEntries": 0,
                   "heard": true,
-                  "answers": "ok",
-                  "raft_host": "10.0.0.2:10110",
-                  "lag_entries": "0"
+                  "answers": "ok"
                 }
               ],
               "notListed": [
-                "10.0.0.3:9998"
-              ],
-              "not_listed": [
                 "10.0.0.3:9998"
               ]
             }

@@ -51,18 +51,20 @@ public sealed class CompletionTests : IDisposable
             """
         );
 
-        Assert.Equal((0, "prod-z0\nprod-z1\n"), Values("--cluster", "status", $"--config.file={file}"));
-        Assert.Equal((0, "prod-z0\nprod-z1\n"), Values("--cluster", "status", "--config.file", file, "--cluster=pr"));
+        Assert.Equal((0, "prod-z0\nprod-z1\n"), Complete("status", $"--config.file={file}", "--cluster", ""));
+        Assert.Equal(
+            (0, "--cluster=prod-z0\n--cluster=prod-z1\n"),
+            Complete("status", "--config.file", file, "--cluster=pr")
+        );
         // If a flag is repeated, for example because a shell alias sets it, the last value wins.
         Assert.Equal(
             (0, "prod-z0\nprod-z1\n"),
-            Values("--cluster", "status", "--config.file=/nowhere", $"--config.file={file}")
+            Complete("status", "--config.file=/nowhere", $"--config.file={file}", "--cluster", "")
         );
-        Assert.Equal((0, ""), Values("--cluster", "status", "--config.file=/nowhere"));
-        Assert.Equal((0, ""), Values("--cluster", "status"));
-        Assert.Equal((0, ""), Values("--frobnicate", "status"));
-        Assert.Equal((0, ""), Values());
-        Assert.Equal((0, ""), Values("--peer", "member", "remove", $"--config.file={file}")); // no cluster is selected
+        Assert.Equal((0, ""), Complete("status", "--config.file=/nowhere", "--cluster", ""));
+        Assert.Equal((0, ""), Complete("status", "--cluster", ""));
+        Assert.Equal(0, Complete().Exit);
+        Assert.Equal((0, ""), Complete("member", "remove", $"--config.file={file}", "--peer=")); // no cluster is selected
     }
 
     [Fact]
@@ -70,10 +72,10 @@ public sealed class CompletionTests : IDisposable
     {
         using var acted = new AdminCliFixture();
         var (exit, output, error) = acted.Run(
-            "completion values -- --peer member remove --clustermgr.url=http://10.0.0.1:9998 "
+            "completion line -- member remove --clustermgr.url=http://10.0.0.1:9998 "
                 + "--clustermgr.url=http://10.0.0.2:9998 --clustermgr.url=http://10.0.0.3:9998 --peer="
         );
-        Assert.Equal((0, "1\n2\n3\n", ""), (exit, output, error));
+        Assert.Equal((0, "--peer=1\n--peer=2\n--peer=3\n", ""), (exit, output, error));
     }
 
     private static (int Exit, string Output) Run(params string[] words)
@@ -88,8 +90,8 @@ public sealed class CompletionTests : IDisposable
         return (root.Parse(words).Invoke(), output.ToString());
     }
 
-    private static (int Exit, string Output) Values(params string[] words) =>
-        Run(["completion", "values", "--", .. words]);
+    private static (int Exit, string Output) Complete(params string[] words) =>
+        Run(["completion", "line", "--", .. words]);
 
     /// <summary>Bash inserts a completion after the last = or colon if COMP_WORDBREAKS contains those
     /// characters.</summary>

@@ -13,7 +13,7 @@ public sealed class RehearsalTests
         await using var outbox = new RehearsalOutbox(new(alertmanager.Url), messages.Add, time);
         var now = time.GetUtcNow();
         var alert = new AlertMessage(
-            [new("alertname", "QuorumLost")],
+            [new("alertname", "QuorumDown")],
             [new("summary", "Writes at risk")],
             now,
             now + AlertDispatcher.Expiry,
@@ -36,6 +36,25 @@ public sealed class RehearsalTests
         string? GetLastPost() => alertmanager.Requests.Last(request => request.Method == "POST").Body;
     }
 
+    [Theory]
+    [InlineData(80, "about 1:20")]
+    [InlineData(79, "never: it resolves within group_wait")]
+    public void ThePlanSaysWhenAPageReachesItsReceiver(int seconds, string expected)
+    {
+        var rule = SitesOfTests.Shipped.Rules.All.Single(rule => rule.ShortName == "QuorumDown");
+        var (scenario, duration) = (Scenario.Parse("quorum-lost"), TimeSpan.FromSeconds(seconds));
+
+        var plan = RehearsalText.Plan(
+            new(scenario, "rehearsal", null, duration, Force: false),
+            scenario,
+            duration,
+            [new(rule, TimeSpan.FromSeconds(50))],
+            []
+        );
+
+        Assert.Matches($"QuorumDown +critical +0:50 +{expected}", plan);
+    }
+
     [Fact]
     public async Task RehearsalSummaryReportsAMissingAlertOnlyIfItWasDue()
     {
@@ -47,19 +66,19 @@ public sealed class RehearsalTests
             _ => { },
             new FakeTimeProvider()
         );
-        var rule = SitesOfTests.Shipped.Rules.All.Single(rule => rule.ShortName == "QuorumLost");
-        ImmutableArray<ExpectedAlert> expected = [new(rule, TimeSpan.Zero, TimeSpan.Zero, null)];
+        var rule = SitesOfTests.Shipped.Rules.All.Single(rule => rule.ShortName == "QuorumDown");
+        ImmutableArray<ExpectedAlert> expected = [new(rule, TimeSpan.Zero)];
 
         await rehearsal.RunAsync("quorum-lost", TimeSpan.Zero, Ct);
 
         Assert.False(rehearsal.HasSent(expected));
         Assert.Contains(
-            "and not QuorumLost, although it was expected to fire by then",
+            "and not QuorumDown, although it was expected to fire by then",
             RehearsalText.Summary(rehearsal, expected, sent: true),
             StringComparison.Ordinal
         );
         Assert.DoesNotContain(
-            "QuorumLost",
+            "QuorumDown",
             RehearsalText.Summary(rehearsal, [expected[0] with { FiresAt = TimeSpan.FromMinutes(1) }], sent: true),
             StringComparison.Ordinal
         );

@@ -21,33 +21,34 @@ public sealed class RehearsedRulesTests
         cluster.Kill(3);
         Assert.Equal([], Run(registry, 10));
 
-        var fired = Assert.Single(Run(registry, 30), alert => alert.Rule.ShortName != "Outage");
+        var fired = Assert.Single(Run(registry, 30));
 
-        Assert.Equal("QuorumLost", fired.Rule.ShortName);
+        Assert.Equal("QuorumDown", fired.Rule.ShortName);
         Assert.Equal("prod-z0: Writes at risk: quorum lost, 2 of 3 members are down", fired.Message.Summary);
         Assert.Equal(
             [
-                ("alertname", "ClustermgrQuorumLost"),
+                ("alertname", "ClustermgrQuorumDown"),
                 ("cluster", "prod-z0"),
-                ("condition", "quorum_lost"),
+                ("cubefs_cluster", "prod-z0"),
+                ("page", "quorum_down"),
                 ("rehearsal", "true"),
-                ("severity", "page"),
+                ("severity", "critical"),
             ],
             fired.Message.Labels.Select(label => (label.Key, label.Value))
         );
-        Assert.Equal(["QuorumLost", "Outage"], _firing.Select(alert => alert.Rule.ShortName));
+        Assert.Equal(["QuorumDown"], _firing.Select(alert => alert.Rule.ShortName));
         cluster.Start(2);
         cluster.Start(3);
-        Run(registry, 120); // covers the election and keep_firing_for
+        Run(registry, 120); // covers the election and the hold-down
         Assert.Empty(_firing);
     }
 
-    /// <summary>This site uses severity="critical" for pages, and routes by a team label.</summary>
+    /// <summary>This site uses severity="page" for pages, and routes by a team label.</summary>
     [Fact]
     public void RehearsedAlertsUseTheSeveritiesLabelsAndLinksOfTheSite()
     {
         using var folder = new TempFolder();
-        var (_, rules, _) = CommandOutput.Run("rules", "--severity=page=critical");
+        var (_, rules, _) = CommandOutput.Run("rules", "--severity=page=page");
         folder.Write("site.rules.yaml", rules);
         var site = SitesOfTests.Load(
             folder.Write(
@@ -71,11 +72,11 @@ public sealed class RehearsedRulesTests
         cluster.Kill(2);
         cluster.Kill(3);
 
-        var fired = Run(registry, 60).Single(alert => alert.Rule.ShortName == "QuorumLost");
+        var fired = Run(registry, 60).Single(alert => alert.Rule.ShortName == "QuorumDown");
 
         Assert.True(site.IsPage(fired.Rule));
         var labels = fired.Message.Labels.ToDictionary();
-        Assert.Equal(("critical", "storage", "true"), (labels["severity"], labels["team"], labels["rehearsal"]));
+        Assert.Equal(("page", "storage", "true"), (labels["severity"], labels["team"], labels["rehearsal"]));
         Assert.StartsWith(
             "https://exporter.example.com/runbooks.md?",
             fired.Message.Annotations.ToDictionary()["runbook_url"],
@@ -93,7 +94,7 @@ public sealed class RehearsedRulesTests
         cluster.Kill(3);
         var fired = Run(registry, 320)
             .Where(alert => alert.Rule.ShortName == "MemberDown")
-            .Select(alert => alert.Message.Labels.ToDictionary()["member"]);
+            .Select(alert => alert.Message.Labels.ToDictionary()["subject"]);
         Assert.Equal(["10.0.0.2:9998", "10.0.0.3:9998"], fired.Order());
     }
 

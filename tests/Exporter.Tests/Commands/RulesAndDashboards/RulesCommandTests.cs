@@ -7,15 +7,13 @@ namespace ClustermgrExporter.Tests.Commands.RulesAndDashboards;
 /// <summary>Tests the rules command, which prints the alert rules with a site's customizations.</summary>
 public sealed class RulesCommandTests
 {
-    private const string ProfileHint = "These are the classic rules. For a new site, use --profile=compact.\n";
-
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
     public void ASiteCanRaiseTheNumberOfClustersThatKeepTheirOwnExporterAbsent() =>
         Assert.Contains(
             "unwatched:count > 500 #",
-            Print("--profile=compact", "--set=ExporterAbsent.clusters=500"),
+            Print("--set=ExporterAbsent.clusters=500"),
             StringComparison.Ordinal
         );
 
@@ -26,43 +24,48 @@ public sealed class RulesCommandTests
         GoldenFile.AssertMatches("alerts/prometheus-rule.yaml", Print("--format=operator"));
     }
 
+    [Fact]
+    public void OnlyTheWatchdogFlagAddsAnAlertThatAlwaysFires()
+    {
+        var rules = Print("--watchdog");
+
+        Assert.DoesNotContain("ClustermgrWatchdog", Print(), StringComparison.Ordinal);
+        Assert.StartsWith(Print(), rules, StringComparison.Ordinal);
+        Assert.Equal(("vector(1)", "none"), (Alert(rules, "Watchdog").Text("expr"), Severity(rules, "Watchdog")));
+    }
+
     [Theory]
     [InlineData(
         "--set=CommitWentBack.for=1h",
         "--set \"CommitWentBack.for=1h\": the alert compares with the last hour"
     )]
     [InlineData(
-        "--set=NoLeader.for=5s",
-        "--set \"NoLeader.for=5s\": shipped with 45s, so that nothing normal fires it"
+        "--set=ExporterAbsent.for=5s",
+        "--set \"ExporterAbsent.for=5s\": shipped with 5m, so that nothing normal fires it"
     )]
     [InlineData(
         "--drop=Watchdog",
         "--drop Watchdog: without it nobody notices that Prometheus or Alertmanager is dead"
     )]
-    [InlineData("--set=NoLeader.for=2m", "")]
-    [InlineData("--drop=NoLeader", "")]
+    [InlineData("--set=ExporterAbsent.for=10m", "")]
+    [InlineData("--drop=QuorumDown", "")]
     public void ShorteningAPageDelayOrDroppingTheWatchdogCausesAWarning(string flag, string warning)
     {
-        var (exit, _, error) = CommandOutput.Run("rules", flag);
+        var (exit, _, error) = CommandOutput.Run("rules", "--watchdog", flag);
 
         Assert.Equal(ExitCodes.Done, exit);
         Assert.StartsWith(warning.Length > 0 ? $"warning: {warning}" : "", error, StringComparison.Ordinal);
-        Assert.Equal(warning.Length == 0, error == ProfileHint);
+        Assert.Equal(warning.Length == 0, error.Length == 0);
     }
 
     [Fact]
     public void RepeatedSeverityAndSelectorFlagsAreCombined()
     {
-        var text = Print(
-            "--severity=page=critical",
-            "--severity=ticket=warning",
-            "--selector=a=\"b\"",
-            "--selector=c=\"d\""
-        );
+        var text = Print("--severity=page=p1", "--severity=ticket=p3", "--selector=a=\"b\"", "--selector=c=\"d\"");
 
-        Assert.Equal(Print("--severity=page=critical,ticket=warning", "--selector=a=\"b\",c=\"d\""), text);
-        Assert.DoesNotContain("severity: ticket", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("severity: page", text, StringComparison.Ordinal);
+        Assert.Equal(Print("--severity=page=p1,ticket=p3", "--selector=a=\"b\",c=\"d\""), text);
+        Assert.DoesNotContain("severity: warning", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("severity: critical", text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -166,22 +169,16 @@ public sealed class RulesCommandTests
     public void DropFlagRemovesOnlyTheAlertsAndTheirComments()
     {
         var lines = AlertFiles.Text(AlertFiles.Rules).Split('\n');
-        var printed = Print("--drop=DiskNotReplaced,ClustermgrWatchdog", "--drop=NoLeader").Split('\n');
+        var printed = Print("--drop=ShardMismatch,ClustermgrLabelClash", "--drop=BlobsLost").Split('\n');
 
         Assert.Equal(
-            AlertFiles.AlertNames.Except(["ClustermgrDiskNotReplaced", "ClustermgrWatchdog", "ClustermgrNoLeader"]),
-            AlertFiles
-                .Parse(string.Join('\n', printed))
-                .List("groups")
-                .SelectMany(group => ((YamlMappingNode)group).List("rules"))
-                .Cast<YamlMappingNode>()
-                .Where(rule => rule.Children.ContainsKey("alert"))
-                .Select(rule => rule.Text("alert"))
+            ListAlerts(Print()).Except(["ClustermgrShardMismatch", "ClustermgrLabelClash", "ClustermgrBlobsLost"]),
+            ListAlerts(string.Join('\n', printed))
         );
-        const string comment = "  # A normal failover takes up to 36 s.";
-        Assert.Contains(comment, lines); // the comment above NoLeader, which is dropped
+        var comment = lines[Array.IndexOf(lines, "  - alert: ClustermgrBlobsLost") - 1];
+        Assert.StartsWith("  # ", comment, StringComparison.Ordinal);
         Assert.DoesNotContain(comment, printed);
-        Assert.Contains("# For your own rules and dashboards. You may delete this group.", printed);
+        Assert.Contains("# What needs hours of samples, or an observer outside the exporter.", printed);
         // The remaining lines keep their order.
         var at = -1;
         Assert.All(
@@ -192,20 +189,17 @@ public sealed class RulesCommandTests
         );
     }
 
-    /// <summary>The first alert defines a YAML anchor that the other alerts refer to.</summary>
+    /// <summary>QuorumDown and ConfigNotLoaded define YAML anchors that the other alerts refer to.</summary>
     [Fact]
     public void DroppingAnAlertKeepsTheYamlAnchorsThatOthersUse()
     {
-        var before = Alert(Print(), "DiskBroken").Map("annotations").Text("dashboard_url");
+        var before = Print("--watchdog");
 
-        var rules = Print("--drop=ClusterBlind,QuorumLost,ClusterUnwatched");
+        var rules = Print("--watchdog", "--drop=QuorumDown,DataAtRisk,ConfigNotLoaded");
 
-        Assert.Equal(before, Alert(rules, "NoLeader").Map("annotations").Text("dashboard_url"));
-        Assert.Equal(before, Alert(rules, "ServiceOffline").Map("annotations").Text("dashboard_url"));
-        Assert.Contains(
-            "/d/clustermgr-exporter",
-            Alert(rules, "ExporterAbsent").Map("annotations").Text("dashboard_url"),
-            StringComparison.Ordinal
+        Assert.All(
+            ["AllClientsFail", "DiskBroken", "Ticket", "ExporterImpaired", "Watchdog"],
+            name => Assert.Equal(Alert(before, name), Alert(rules, name))
         );
     }
 
@@ -213,80 +207,36 @@ public sealed class RulesCommandTests
     public void SetFlagChangesDurationsSeveritiesAndThresholds()
     {
         var rules = Print(
-            "--set=DiskBroken.for=15m",
-            "--set=DiskBroken.keep_firing_for=90s",
-            "--set=ClustermgrTwoLeadersInOneTerm.for=30s", // the shipped rule has no "for"
-            "--set=NoLeader.keep_firing_for=1m", // the shipped rule has no keep_firing_for
+            "--watchdog",
+            "--set=BlobsLost.for=25m",
+            "--set=BlobsLost.keep_firing_for=90s",
+            "--set=ClustermgrTicket.for=30s", // the shipped rule has no "for"
+            "--set=NameClash.keep_firing_for=1m", // the shipped rule has no keep_firing_for
             "--set=WritableSpaceCritical.share=0.1",
             "--set=WritableSpaceCritical.days=3",
-            "--set=TaskSwitchOff.severity=info",
-            "--severity=page=critical,ticket=warning"
+            "--set=LabelClash.severity=info",
+            "--severity=page=p1,ticket=p3"
         );
 
-        Assert.Equal(("15m", "1m30s"), Times(rules, "DiskBroken"));
-        Assert.Equal(("30s", ""), Times(rules, "TwoLeadersInOneTerm"));
-        Assert.Equal(("45s", "1m"), Times(rules, "NoLeader"));
-        Assert.Equal(("10s", "30s"), Times(rules, "QuorumLost")); // as shipped
+        Assert.Equal(("25m", "1m30s"), Times(rules, "BlobsLost"));
+        Assert.Equal(("30s", ""), Times(rules, "Ticket"));
+        Assert.Equal(("5m", "1m"), Times(rules, "NameClash"));
+        Assert.Equal(("1m", ""), Times(rules, "CommitWentBack")); // as shipped
         var space = Alert(rules, "WritableSpaceCritical").Text("expr");
-        Assert.Contains("clustermgr_space_writable:ratio) < 0.1 # threshold: share\n", space, StringComparison.Ordinal);
+        Assert.Contains(":ratio[1h])) < 0.1 # threshold: share\n", space, StringComparison.Ordinal);
         Assert.Contains("< 3 # threshold: days", space, StringComparison.Ordinal);
-        Assert.Equal("critical", Severity(rules, "DiskBroken"));
-        Assert.Equal("info", Severity(rules, "TaskSwitchOff"));
-        Assert.Equal("warning", Severity(rules, "TermChurn"));
+        Assert.Equal("p1", Severity(rules, "DiskBroken"));
+        Assert.Equal("info", Severity(rules, "LabelClash"));
+        Assert.Equal("p3", Severity(rules, "Ticket"));
         Assert.Equal("none", Severity(rules, "Watchdog"));
-    }
-
-    [Fact]
-    public void LegacyThresholdNamesStillWorkOrCauseAWarning()
-    {
-        Assert.Equal(Print("--set=RepairStalled.seconds=28800"), Print("--set=RepairStalled.hours=8"));
-        Assert.Equal(Print("--set=DropStalled.seconds=36000"), Print("--set=DropStalled.hours=10"));
-
-        var (exit, output, error) = CommandOutput.Run(["rules", "--set=RepairHasNoTarget.share=0.2"]);
-
-        Assert.Equal((0, Print()), (exit, output));
-        Assert.StartsWith(
-            "warning: --set RepairHasNoTarget.share has no effect any more",
-            error,
-            StringComparison.Ordinal
-        );
-    }
-
-    [Fact]
-    public void EveryThresholdCanBeSetToItsMinimumAndMaximum()
-    {
-        var shipped = RuleFile.Parse(AlertFiles.Text(AlertFiles.Rules));
-        Assert.All(
-            ClassicThresholds,
-            threshold =>
-            {
-                Assert.Equal(threshold.Alert, shipped.Find(threshold.Alert));
-                foreach (var value in (double[])[threshold.Min, threshold.Max])
-                {
-                    var text = value.ToString(CultureInfo.InvariantCulture);
-                    var rules = Print($"--set={threshold.Alert}.{threshold.Name}={text}");
-                    // The output must change, unless the bound equals the shipped value.
-                    Assert.Equal(
-                        rules == AlertFiles.Text(AlertFiles.Rules),
-                        threshold is { Alert: "BrokenInTwoIdcs" } && value == threshold.Min
-                    );
-                    Assert.Equal(
-                        Alert(AlertFiles.Text(AlertFiles.Rules), threshold.Alert)
-                            .Map("annotations")
-                            .Text("description"),
-                        Alert(rules, threshold.Alert).Map("annotations").Text("description")
-                    );
-                }
-            }
-        );
     }
 
     [Fact]
     public void UrlFlagsSetTheRunbookAndDashboardLinks()
     {
         var rules = Print("--runbook-url=https://wiki/runbooks", "--dashboard-url=https://grafana.example.com/");
-        var alert = Alert(rules, "TermChurn").Map("annotations");
-        Assert.Equal("https://wiki/runbooks#clustermgrtermchurn", RenderRunbook(alert));
+        var alert = Alert(rules, "BlobsLost").Map("annotations");
+        Assert.Equal("https://wiki/runbooks#clustermgrblobslost", RenderRunbook(alert));
         Assert.Equal(
             "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}",
             alert.Text("dashboard_url")
@@ -297,8 +247,8 @@ public sealed class RulesCommandTests
         );
         Assert.DoesNotContain("externalLabels", rules, StringComparison.Ordinal);
         Assert.Equal(
-            "https://wiki/clustermgrtermchurn.html",
-            RenderRunbook(Alert(Print("--runbook-url=https://wiki/{alert}.html"), "TermChurn").Map("annotations"))
+            "https://wiki/clustermgrblobslost.html",
+            RenderRunbook(Alert(Print("--runbook-url=https://wiki/{alert}.html"), "BlobsLost").Map("annotations"))
         );
 
         static string RenderRunbook(YamlMappingNode annotations) =>
@@ -306,7 +256,7 @@ public sealed class RulesCommandTests
                 .Parse(annotations.Text("runbook_url"))
                 .Render(
                     new(
-                        new Dictionary<string, string> { ["alertname"] = "TermChurn" },
+                        new Dictionary<string, string> { ["alertname"] = "BlobsLost" },
                         new Dictionary<string, string>(),
                         1,
                         _ => []
@@ -351,25 +301,27 @@ public sealed class RulesCommandTests
         "--set \"DiskBroken.fro=1m\": DiskBroken has no \"fro\"; did you mean \"for\"?"
     )]
     [InlineData(
-        "--set=DiskBroken.for=5",
-        "--set \"DiskBroken.for=5\": it must be a duration from 0s to 30d, such as 15m"
+        "--set=BlobsLost.for=5",
+        "--set \"BlobsLost.for=5\": it must be a duration from 0s to 30d, such as 15m"
     )]
     [InlineData(
-        "--set=DiskBroken.for=31d",
-        "--set \"DiskBroken.for=31d\": it must be a duration from 0s to 30d, such as 15m"
+        "--set=BlobsLost.for=31d",
+        "--set \"BlobsLost.for=31d\": it must be a duration from 0s to 30d, such as 15m"
     )]
     [InlineData(
-        "--set=TermChurn.elections=2.5",
-        "--set \"TermChurn.elections=2.5\": it must be a whole number from 2 to 1000 elections in 15 minutes"
+        "--set=ExporterAbsent.clusters=3.5",
+        "--set \"ExporterAbsent.clusters=3.5\": it must be a whole number from 3 to 100000 clusters"
     )]
     [InlineData(
-        "--set=IdcBottleneck.share=NaN",
-        "--set \"IdcBottleneck.share=NaN\": it must be a number from 0.001 to 0.5 share of the chunks"
+        "--set=WritableSpaceCritical.share=NaN",
+        "--set \"WritableSpaceCritical.share=NaN\": it must be a number from 0.001 to 0.5 share of the space"
     )]
-    [InlineData("--set=DiskBroken", "--set \"DiskBroken\" is not an ALERT.KEY=VALUE; write NoQuorumMargin.for=15m")]
+    [InlineData("--set=TermChurn.elections=5", "--set \"TermChurn.elections=5\": the exporter decides this ticket")]
+    [InlineData("--drop=MemberDown", "--drop: the exporter decides this ticket")]
+    [InlineData("--set=DiskBroken", "--set \"DiskBroken\" is not an ALERT.KEY=VALUE; write ExporterAbsent.for=15m")]
     [InlineData(
         "--set=DiskBroken.severity=a b",
-        "--set \"DiskBroken.severity=a b\": that is not a severity; write DiskBroken.severity=ticket"
+        "--set \"DiskBroken.severity=a b\": that is not a severity; write DiskBroken.severity=warning"
     )]
     [InlineData(
         "--severity=pgae=critical",
@@ -406,10 +358,7 @@ public sealed class RulesCommandTests
 
     [Fact]
     public void SeverityMappingAlsoAppliesToSeveritiesGivenWithSet() =>
-        Assert.Equal(
-            "warning",
-            Severity(Print("--severity=ticket=warning", "--set=DiskBroken.severity=ticket"), "DiskBroken")
-        );
+        Assert.Equal("p3", Severity(Print("--severity=ticket=p3", "--set=DiskBroken.severity=ticket"), "DiskBroken"));
 
     [Fact]
     public void AllInvalidFlagsAreReportedAtOnce() =>
@@ -417,23 +366,28 @@ public sealed class RulesCommandTests
 
     [Theory]
     [InlineData("--selector=job=\"cm\",datacenter!~\"test.*\"")]
-    [InlineData("--severity=page=critical,ticket=warning", "--drop=NoLeader,QuorumLost")]
+    [InlineData("--severity=page=p1,ticket=p3", "--drop=QuorumDown,ConfigNotLoaded")]
     [InlineData("--runbook-url=https://wiki/{alert}", "--dashboard-url=https://g.example.com")]
     public Task PromtoolAcceptsRulesCustomizedByFlags(params string[] flags) => AcceptedAsync(flags);
 
     [Fact]
-    public Task PromtoolAcceptsChangedDurationsAndThresholdsForEveryAlert() =>
-        AcceptedAsync([
-            .. AlertFiles.AlertNames.SelectMany(alert =>
-                (string[])[$"--set={alert}.for=0s", $"--set={alert}.keep_firing_for=2h30m"]
-            ),
-            .. ClassicThresholds.Select(threshold =>
-                string.Create(CultureInfo.InvariantCulture, $"--set={threshold.Alert}.{threshold.Name}={threshold.Max}")
+    public Task PromtoolAcceptsChangedDurationsAndThresholdsForEveryAlert()
+    {
+        var alerts = ListAlerts(Print("--watchdog")).ConvertAll(name => name[BuiltInRules.Prefix.Length..]);
+        return AcceptedAsync([
+            "--watchdog",
+            .. alerts.Except(Enum.GetNames<PageKind>()).Select(alert => $"--set={alert}.for=0s"),
+            .. alerts.Select(alert => $"--set={alert}.keep_firing_for=2h30m"),
+            .. from threshold in RuleThresholds.All
+            where alerts.Contains(threshold.Alert)
+            select string.Create(
+                CultureInfo.InvariantCulture,
+                $"--set={threshold.Alert}.{threshold.Name}={threshold.Max}"
             ),
         ]);
+    }
 
-    private static IEnumerable<RuleThreshold> ClassicThresholds =>
-        RuleThresholds.All.Where(threshold => threshold.Alert != "ExporterAbsent");
+    private static List<string> ListAlerts(string rules) => RuleTexts.ListAlerts(rules).ConvertAll(alert => alert.Name);
 
     private static async Task AcceptedAsync(string[] flags)
     {
@@ -452,11 +406,6 @@ public sealed class RulesCommandTests
     {
         var (exit, output, error) = CommandOutput.Run(["rules", .. flags]);
         Assert.Equal(0, exit);
-        Assert.Equal(
-            !flags.Any(flag => flag.StartsWith("--profile", StringComparison.Ordinal)),
-            error.EndsWith(ProfileHint, StringComparison.Ordinal)
-        );
-        error = error.Replace(ProfileHint, "", StringComparison.Ordinal);
         error = Regex.Replace(error, "(?m)^warning: .*\n", ""); // ignore warnings about short delays and the watchdog
         // Renaming the page severity prints a reminder to update the Alertmanager route.
         var pages = flags.LastOrDefault(flag => flag.StartsWith("--severity=page=", StringComparison.Ordinal));

@@ -10,7 +10,7 @@ public sealed class RunbookCommandTests
         Assert.Equal(ExitCodes.Done, exit);
         Assert.Equal(
             AlertFiles
-                .AlertNames.Concat(AlertFiles.CompactPages)
+                .AlertNames.Except([Ticket.AlertName])
                 .Select(name => name["Clustermgr".Length..])
                 .Order(StringComparer.Ordinal),
             names.TrimEnd('\n').Split('\n').Order(StringComparer.Ordinal)
@@ -18,31 +18,31 @@ public sealed class RunbookCommandTests
     }
 
     [Theory]
-    [InlineData("NoLeader")]
-    [InlineData("clustermgrnoleader")] // the anchor of a runbook link
+    [InlineData("QuorumDown")]
+    [InlineData("clustermgrquorumdown")] // the anchor of a runbook link
     public void RunbookCommandPrintsOneEntryAsPlainText(string name)
     {
         var (exit, entry, error) = CommandOutput.Run("runbook", name);
 
         Assert.Equal((ExitCodes.Done, ""), (exit, error));
-        Assert.StartsWith("ClustermgrNoLeader\n\nNo member answers as leader. ", entry, StringComparison.Ordinal);
+        Assert.StartsWith("ClustermgrQuorumDown\n\nThe cluster has no quorum ", entry, StringComparison.Ordinal);
         Assert.Contains("\nFixed when ", entry, StringComparison.Ordinal);
-        Assert.DoesNotMatch(@"```|\*\*|\]\(|ClustermgrClientsCannotWrite\n", entry);
+        Assert.DoesNotMatch(@"```|\*\*|\]\(|\nClustermgr\w+\n", entry);
     }
 
     [Fact]
     public void RunbookCommandAlsoPrintsReferencedProcedures() =>
         Assert.Contains(
             "\nReplacing a member\n",
-            CommandOutput.Run("runbook", "NoQuorumMargin").Output,
+            CommandOutput.Run("runbook", "MemberFault").Output,
             StringComparison.Ordinal
         );
 
     [Fact]
     public void RunbookCommandPrintsAPagingAlertInChinese() =>
         Assert.Contains(
-            "\n已恢复： clustermgr-exporter status",
-            CommandOutput.Run("runbook", "QuorumLost", "--lang=zh").Output.Replace("`", "", StringComparison.Ordinal),
+            "\n已恢复： status",
+            CommandOutput.Run("runbook", "QuorumDown", "--lang=zh").Output.Replace("`", "", StringComparison.Ordinal),
             StringComparison.Ordinal
         );
 
@@ -57,7 +57,7 @@ public sealed class RunbookCommandTests
     [Fact]
     public void UnknownAlertNameFailsAndSuggestsTheClosestName() =>
         Assert.Equal(
-            (ExitCodes.Undetermined, "", "there is no alert \"NoLeadr\"; did you mean \"NoLeader\"?\n"),
-            CommandOutput.Run("runbook", "NoLeadr")
+            (ExitCodes.Undetermined, "", "there is no alert \"QuorumDwn\"; did you mean \"QuorumDown\"?\n"),
+            CommandOutput.Run("runbook", "QuorumDwn")
         );
 }

@@ -100,17 +100,16 @@ public sealed class ConfigCheckTests(ConfigFolder folder) : IClassFixture<Config
         );
     }
 
-    [Fact]
-    public void ConfigCheckFailsWhenAShippedAlertCannotBeEvaluated()
+    [Theory]
+    [InlineData("""last_over_time(clustermgr_page{page="quorum_down"}[70s])""", "ClustermgrQuorumDown")]
+    [InlineData("increase(clustermgr_lost_blob_errors_total[15m])", "ClustermgrBlobsLost")]
+    public void ConfigCheckFailsWhenAShippedAlertCannotBeEvaluated(string part, string alert)
     {
-        folder.Write(
-            "newer.yaml",
-            RuleProfile.Classic.ReadRules().Replace("changes(", "future(", StringComparison.Ordinal)
-        );
+        folder.Write("newer.yaml", BuiltInRules.Read().Replace(part, $"future({part})", StringComparison.Ordinal));
 
         var (exitCode, _, error) = Run("rules_file: newer.yaml\nclusters: [{ name: a, members: ['http://a:1'] }]");
 
         Assert.Equal(ExitCodes.Failed, exitCode);
-        Assert.Contains("ClustermgrLeaderFlapping cannot be evaluated", error, StringComparison.Ordinal);
+        Assert.Contains($"{alert} cannot be evaluated", error, StringComparison.Ordinal);
     }
 }

@@ -298,7 +298,6 @@ public sealed class ServeFlagsTests
                             or "/metrics.md"
                             or "/alerting.md"
                             or "/alerting-reference.md"
-                            or "/alerting-classic.md"
                             or "/operations.md"
                             or "/sidecars.md"
                             or "/upgrading.md"
@@ -373,7 +372,7 @@ public sealed class ServeFlagsTests
     public void TheHelpOfEveryAddressAndDurationHasAnExample()
     {
         var shown = new ServeFlags().All.Where(option => !option.Hidden).ToList();
-        Assert.Equal(34, shown.Count);
+        Assert.Equal(33, shown.Count);
         Assert.All(
             shown.Where(option => option.HelpName is "URL" or "ADDRESS" or "DURATION"),
             option => Assert.Contains($"Example: {option.Name}=", option.Description, StringComparison.Ordinal)

@@ -30,7 +30,7 @@ public sealed class InitTests : IDisposable
             cluster.Members.Select(member => member.Name)
         );
         Assert.Equal(("s3cret", "10.4.0.1:9500"), (cluster.Secret!.Reveal(), cluster.Access[0].Authority));
-        Assert.Same(RuleProfile.Compact, BuiltInRules.Load(config).Profile);
+        Assert.Equal(BuiltInRules.Read(), File.ReadAllText($"{_folder.Path}/{BuiltInRules.File}"));
     }
 
     [Fact]

@@ -5,25 +5,16 @@ namespace ClustermgrExporter.Tests.Commands.Setup;
 public sealed class LoadedRulesTests
 {
     [Theory]
-    [InlineData("compact", "--profile=compact --watchdog", "ok compact")]
-    [InlineData("compact", "--profile=classic", "failed the classic rules .* rules --config.file=a.yaml --output")]
-    [InlineData("compact", "--profile=compact --drop=QuorumDown", "failed ClustermgrQuorumDown is missing")]
-    [InlineData("compact", "--profile=compact --drop=QuorumDown,RulesOutdated", "failed ClustermgrQuorumDown")]
-    [InlineData("compact", "--profile=compact --set=DiskHung.severity=info", "warning .* info instead of critical")]
-    [InlineData("compact", "--profile=compact --severity=page=p1", "warning .* p1 instead of critical")]
-    [InlineData("compact", "--profile=compact --drop=ShardMismatch", "warning ClustermgrShardMismatch is missing")]
-    [InlineData("", "--profile=compact", "warning compact, but")]
-    [InlineData("", "--severity=page=critical", "warning .* critical instead of page")]
-    [InlineData("", "--profile=classic", "ok classic")]
-    public void DoctorComparesTheLoadedAlertsWithTheConfiguration(string profile, string flags, string expected)
+    [InlineData("--watchdog", "ok version 1")]
+    [InlineData("--drop=QuorumDown", "failed ClustermgrQuorumDown is missing .* rules --config.file=a.yaml --output")]
+    [InlineData("--drop=QuorumDown,RulesOutdated", "failed ClustermgrQuorumDown")]
+    [InlineData("--drop=RulesOutdated", "warning their version is unknown")]
+    [InlineData("--set=DiskHung.severity=info", "warning .* info instead of critical")]
+    [InlineData("--severity=page=p1", "warning .* p1 instead of critical")]
+    [InlineData("--drop=ShardMismatch", "warning ClustermgrShardMismatch is missing")]
+    public void DoctorComparesTheLoadedAlertsWithTheConfiguration(string flag, string expected)
     {
-        var config = new ExporterConfig
-        {
-            Clusters = [],
-            RuleSettings = new(RuleProfile.Parse(profile, out _) ?? RuleProfile.Unnamed, []),
-        };
-
-        var check = new LoadedRules(Load(flags), config, "a.yaml").Judge(version: 1);
+        var check = new LoadedRules(Load(Print(flag)), new() { Clusters = [] }, "a.yaml").Judge(version: 1);
 
         Assert.Matches($"^{expected}", $"{check.Status} {check.Detail} {check.Fix}");
     }
@@ -34,9 +25,9 @@ public sealed class LoadedRulesTests
     public void ADelayOfAllTicketsMustNotBeInTheLoadedRulesToo(int duration, string expected)
     {
         var change = new RuleChange("rules.set", "Ticket", "for", "10m") { Line = 1 };
-        var config = new ExporterConfig { Clusters = [], RuleSettings = new(RuleProfile.Compact, [change]) };
+        var config = new ExporterConfig { Clusters = [], RuleSettings = new([change]) };
 
-        var check = new LoadedRules(Load("--profile=compact", duration), config, "a.yaml").Judge(version: 1);
+        var check = new LoadedRules(Load(BuiltInRules.Read(), duration), config, "a.yaml").Judge(version: 1);
 
         Assert.Matches(expected, $"{check.Status} {check.Detail} {check.Fix}");
     }
@@ -46,15 +37,18 @@ public sealed class LoadedRulesTests
     [InlineData("--set=DiskHung.severity=warning", false)]
     public void TheRoutesAreCheckedForPagesWhoseSeverityWasRenamed(string flag, bool isPage)
     {
-        var pages = LoadedRules.FindPages(Load($"--profile=compact {flag}"), new() { Clusters = [] });
+        var pages = LoadedRules.FindPages(Load(Print(flag)), new() { Clusters = [] });
 
         Assert.Contains(pages, page => $"{page["name"]}" == "ClustermgrQuorumDown");
         Assert.Equal(isPage, pages.Exists(page => $"{page["name"]}" == "ClustermgrDiskHung"));
     }
 
-    private static List<JsonNode> Load(string flags, int duration = 0) =>
+    private static string Print(string flag) => CommandOutput.Run("rules", flag).Output;
+
+    /// <summary>Returns the alerts of a rules file as the API of Prometheus lists them.</summary>
+    internal static List<JsonNode> Load(string rules, int duration = 0) =>
         RuleTexts
-            .ListAlerts(CommandOutput.Run(["rules", .. flags.Split(' ')]).Output)
+            .ListAlerts(rules)
             .ConvertAll(alert =>
                 JsonSerializer.SerializeToNode(
                     new

@@ -7,12 +7,12 @@ public sealed class RouteCheckTests
     private const string Critical = "{ matchers: [severity=critical], receiver: pager }";
 
     [Theory]
-    [InlineData("compact", Critical, null)]
-    [InlineData("classic", Critical, "failed")]
-    [InlineData("classic", "", null)]
-    [InlineData("compact", "{ matchers: [alertname=~Clustermgr.+] }, " + Critical, "warning")]
-    public void PagesThatMissTheRouteForCriticalAlertsAreReported(string profile, string routes, string? expected) =>
-        Assert.Equal(expected, WithRoutes(routes).CheckSeverity(GetPages(profile))?.Status);
+    [InlineData("critical", Critical, null)]
+    [InlineData("page", Critical, "failed")]
+    [InlineData("page", "", null)]
+    [InlineData("critical", "{ matchers: [alertname=~Clustermgr.+] }, " + Critical, "warning")]
+    public void PagesThatMissTheRouteForCriticalAlertsAreReported(string severity, string routes, string? expected) =>
+        Assert.Equal(expected, WithRoutes(routes).CheckSeverity(GetPages(severity))?.Status);
 
     [Fact]
     public void GroupsThatJoinClustersAreFoundInDeepRoutesWithLongIntervals()
@@ -21,7 +21,7 @@ public sealed class RouteCheckTests
             .Range(0, 9)
             .Aggregate("{ group_by: [alertname], group_interval: 1w }", (inner, _) => $"{{ routes: [{inner}] }}");
 
-        Assert.Matches("different clusters .* 7d", WithRoutes(routes).CheckGrouping(GetPages("compact"))?.Detail);
+        Assert.Matches("different clusters .* 7d", WithRoutes(routes).CheckGrouping(GetPages("critical"))?.Detail);
     }
 
     [Theory]
@@ -29,7 +29,7 @@ public sealed class RouteCheckTests
     public void AGroupIntervalBelowAMinuteIsAWarning(string interval, string? expected) =>
         Assert.Equal(
             expected,
-            WithRoutes($"{{ group_interval: {interval} }}").CheckInterval(GetPages("compact"))?.Status
+            WithRoutes($"{{ group_interval: {interval} }}").CheckInterval(GetPages("critical"))?.Status
         );
 
     [Theory]
@@ -45,14 +45,13 @@ public sealed class RouteCheckTests
         Assert.Equal(expected, new AlertmanagerStatus(status).CheckPeers(addresses)?.Status);
     }
 
-    [Fact]
-    public void TheExampleHasTheClassicRoutesAndARouteForPowerOutageHasNot()
+    [Theory]
+    [InlineData("critical"), InlineData("page")]
+    public void TheExamplePassesTheChecksOfRoutes(string severity)
     {
-        var (example, pages) = (Parse(AlertFiles.Text("alerts/alertmanager.example.yaml")), GetPages("classic"));
+        var (example, pages) = (Parse(AlertFiles.Text("alerts/alertmanager.example.yaml")), GetPages(severity));
 
-        Assert.True(example.HasClassicRoutes(pages));
         Assert.Null(example.CheckGrouping(pages) ?? example.CheckSeverity(pages) ?? example.CheckInterval(pages));
-        Assert.False(WithRoutes("{ matchers: [alertname=PowerOutage] }").HasClassicRoutes(pages));
     }
 
     [Theory]
@@ -68,10 +67,15 @@ public sealed class RouteCheckTests
         Assert.Equal(expected, TimeIntervals.Contains(config, "a", new(2026, 12, 31, 17, 0, 0, TimeSpan.Zero)));
     }
 
-    private static List<Dictionary<string, string>> GetPages(string profile) =>
-        AlertSetup
-            .FromConfig(new() { Clusters = [], RuleSettings = new(RuleProfile.Parse(profile, out _)!, []) }, null)
+    private static List<Dictionary<string, string>> GetPages(string severity)
+    {
+        var rules = CommandOutput.Run("rules", $"--severity=page={severity}").Output;
+        var pages = AlertSetup
+            .FromConfig(new() { Clusters = [], Rules = new("site.yaml", rules) }, null)
             .GetPages("prod");
+        Assert.Equal([severity], pages.Select(page => page["severity"]).Distinct());
+        return pages;
+    }
 
     private static AlertmanagerStatus WithRoutes(string routes) =>
         Parse(

@@ -42,7 +42,14 @@ public sealed class StatusScenarioTests
             evaluator.Evaluate(evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow()), isComplete: true);
             fixture.Clock.Advance(TimeSpan.FromSeconds(second < 300 ? 10 : 0));
         }
-        var due = evaluator.Active.Where(alert => !alert.Rule.Traits.IsHidden).ToList();
+        var due = evaluator.Active.ToList();
+        // A page waits for its delay in the analysis, not in its rule.
+        var pendingPages = new ClusterStatus(running.Analysis!)
+        {
+            Evaluated = new([], "") { PagesWithoutFor = rules.PagesWithoutFor },
+        }
+            .Alerts.Select(page => page.Name)
+            .ToList();
         var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), config));
         running.Stop();
 
@@ -57,11 +64,11 @@ public sealed class StatusScenarioTests
             !due.Exists(alert => alert.Rule.ShortName == name)
             && rules.All.First(rule => rule.ShortName == name).Metrics.Contains("ALERTS")
         );
-        Assert.Equal(Names(due.Select(alert => alert.Rule.ShortName)), Names(reported));
+        Assert.Equal(Names(due.Select(alert => alert.Rule.ShortName).Concat(pendingPages)), Names(reported));
         foreach (var severity in (Severity[])[Severity.Page, Severity.Ticket])
         {
             Assert.Equal(
-                due.Exists(alert => rules.GetSeverity(alert.Labels["severity"]) >= severity)
+                pendingPages.Count > 0 || due.Exists(alert => rules.GetSeverity(alert.Labels["severity"]) >= severity)
                     ? ExitCodes.Findings
                     : ExitCodes.Done,
                 new ExitRule(severity).GetCode(report)
@@ -69,9 +76,9 @@ public sealed class StatusScenarioTests
         }
     }
 
-    /// <summary>A single poll must report the alert, although its rule waits up to two minutes.</summary>
+    /// <summary>A single poll must report the alert, although a running exporter waits before it pages.</summary>
     [Fact]
-    public void StatusReportsClientsCannotWriteFromASinglePoll()
+    public void StatusReportsFailingClientsFromASinglePoll()
     {
         var fixture = new StatusCliFixture();
         using var cluster = new SimulatedCluster(
@@ -85,7 +92,8 @@ public sealed class StatusScenarioTests
             fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), StatusCliFixture.Config(cluster))
         );
 
-        Assert.Contains("ClientsCannotWrite", report.Status.Evaluated!.Alerts.Select(finding => finding.Name));
+        var page = Assert.Single(report.Status.Evaluated!.Alerts, alert => alert.IsPage);
+        Assert.Matches("^MemberFault: (Some clients cannot|No client can) write", $"{page.Name}: {page.Sentence}");
     }
 
     /// <summary>A leader occasionally reports healthy peers as inactive for about a second.</summary>
@@ -136,7 +144,7 @@ public sealed class StatusScenarioTests
     {
         var report = Healthy() with
         {
-            Alerts = severity.Length > 0 ? Alert("NoQuorumMargin", "prod-z0", severity, firesAt) : null,
+            Alerts = severity.Length > 0 ? Alert("MemberFault", "prod-z0", severity, firesAt) : null,
         };
         var firing = new ExitRule(Severity.Ticket, OnlyFiring: true);
 
@@ -170,7 +178,7 @@ public sealed class StatusScenarioTests
                 false,
                 Samples.Now,
                 [
-                    new Alert("ClientsCannotWrite", Severity.Page, "", "")
+                    new Alert("AllClientsFail", Severity.Page, "", "")
                     {
                         Labels = ImmutableSortedDictionary<string, string>
                             .Empty.Add("cluster", "c7")
@@ -183,7 +191,6 @@ public sealed class StatusScenarioTests
 
         var reported = await ExporterAlerts.FetchAsync(
             ExporterAddress.Parse($"{site.Http.BaseAddress}", out _)!,
-            ["critical"],
             names,
             TestContext.Current.CancellationToken
         );
@@ -277,7 +284,7 @@ public sealed class StatusScenarioTests
     public void AlertFoundByBothStatusAndTheExporterIsListedOnce(string? firesAt)
     {
         var polled = Healthy();
-        var alerts = Alert("DiskBroken", "prod-z0", "page", firesAt);
+        var alerts = Alert("DiskBroken", "prod-z0", "critical", firesAt);
         var own = new Alert("DiskBroken", Severity.Page, "", "A disk is broken.")
         {
             Labels = alerts
@@ -303,7 +310,7 @@ public sealed class StatusScenarioTests
         closed.Stop();
         var report = Healthy() with
         {
-            Alerts = await ExporterAlerts.FetchAsync(address, [], [], TestContext.Current.CancellationToken),
+            Alerts = await ExporterAlerts.FetchAsync(address, [], TestContext.Current.CancellationToken),
         };
 
         Assert.Equal("nothing wrong in a one-off check; the exporter does not answer", report.Verdict.Text);
@@ -340,7 +347,6 @@ public sealed class StatusScenarioTests
 
         var reported = await ExporterAlerts.FetchAsync(
             exporter,
-            ["critical"],
             ["prod-z0", "unknown"],
             TestContext.Current.CancellationToken
         );
@@ -464,7 +470,7 @@ public sealed class StatusScenarioTests
     [Fact]
     public void ClusterIsNotHealthyWhileTheExporterHasAPageForIt()
     {
-        var report = Healthy() with { Alerts = Alert("ClientsCannotWrite", "prod-z0", "critical") };
+        var report = Healthy() with { Alerts = Alert("AllClientsFail", "prod-z0", "critical") };
 
         Assert.Equal("not healthy, the exporter has a page", report.Verdict.Text);
         Assert.Contains(
@@ -497,18 +503,16 @@ public sealed class StatusScenarioTests
                         firesAt is null ? "firing" : "pending",
                         [new("cluster", cluster), new("severity", severity)],
                         "2026-01-01T00:00:00Z",
-                        firesAt
+                        firesAt,
+                        Page: severity == "critical"
                     ),
                 ]
             ),
             null
-        )
-        {
-            PageSeverities = ["critical"],
-        };
+        );
 
     private static IEnumerable<string> Names(IEnumerable<string> alerts) =>
-        alerts.Select(name => name == "QuorumLost" ? "NoLeader" : name).Distinct().Order(StringComparer.Ordinal);
+        alerts.Distinct().Order(StringComparer.Ordinal);
 
     /// <summary>Makes the leader report its peers as inactive in its first /stat responses.</summary>
     private sealed class InactivePeersHandler(HttpMessageHandler inner, int answers) : DelegatingHandler(inner)

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Commands.Status;
 public sealed class TransientStateTests
 {
     [Theory]
-    [InlineData("raft_status", "applied", 48209, "ApplyStalled")]
+    [InlineData("raft_status", "applied", 48209, "MemberFault")]
     [InlineData("raft_status", "transferee", 1, "TransferStuck")]
     [InlineData("volume_stat", "total_volume", 99, "MemberDiffers")]
     public void StatusReportsAnAbnormalStateOnlyWhenItPersists(string part, string field, int value, string alert)

@@ -1,11 +1,7 @@
 namespace ClustermgrExporter.Tests.Commands.RulesAndDashboards;
 
-public sealed class CompactProfileTests
+public sealed class AdaptedRulesTests
 {
-    [Fact]
-    public void WithoutFlagsTheShippedFileIsPrinted() =>
-        Assert.Equal(AlertFiles.Text($"alerts/{RuleProfile.Compact.File}"), Print());
-
     [Theory]
     [InlineData("--watchdog", "alert: ClustermgrWatchdog")]
     [InlineData("--selector=site=\"a\"", "clustermgr_page{site=\"a\"}")]
@@ -16,13 +12,12 @@ public sealed class CompactProfileTests
     public async Task AdaptedRulesLoadInPrometheusAndInTheExporter(string flag, string expected)
     {
         var text = Print(flag);
-        var problems = new ConfigProblems("site.yaml");
 
-        var rules = CustomRules.Parse(text, problems);
+        var (rules, problems) = SiteRules.Parse(text);
 
         Assert.NotEqual(Print(), text);
         Assert.Contains(expected, text, StringComparison.Ordinal);
-        Assert.Equal("", string.Join('\n', problems.ToResult(null).Warnings));
+        Assert.Equal("", string.Join('\n', problems.Warnings));
         Assert.Contains(rules.All, rule => rule.ShortName == "MemberDown");
         using var folder = new TempFolder();
         var (exit, output) = await ExternalTool.RunAsync(
@@ -37,7 +32,7 @@ public sealed class CompactProfileTests
     [Fact]
     public void ADelayInTheRulesIsRefused()
     {
-        var (exit, output, error) = CommandOutput.Run("rules", "--profile=compact", "--set=DiskBroken.for=15m");
+        var (exit, output, error) = CommandOutput.Run("rules", "--set=DiskBroken.for=15m");
 
         Assert.Equal((2, ""), (exit, output));
         Assert.Contains("set paging.delays", error, StringComparison.Ordinal);
@@ -57,6 +52,5 @@ public sealed class CompactProfileTests
         Assert.Contains(expected, Assert.Single(result.Errors), StringComparison.Ordinal);
     }
 
-    private static string Print(params string[] flags) =>
-        CommandOutput.Run(["rules", "--profile=compact", .. flags]).Output;
+    private static string Print(params string[] flags) => CommandOutput.Run(["rules", .. flags]).Output;
 }
