@@ -58,8 +58,8 @@ case $verb in
     ;;
 esac
 
-# Compare what a new site runs. Releases before 1.7.0 ignore this variable.
-case $verb in site | versus) export CLUSTERMGR_EXPORTER_RULES_PROFILE=${CLUSTERMGR_EXPORTER_RULES_PROFILE:-compact} ;; esac
+# Without this variable, release 1.12.0 evaluates its classic rules, and its CPU time is not comparable.
+[ "$verb" != versus ] || export CLUSTERMGR_EXPORTER_RULES_PROFILE=compact
 # Raise the descriptor limit: 1,000 clusters need about 10,000 connections, with both ends on this machine.
 ulimit -n "$(ulimit -Hn)"
 exec dotnet tests/Exporter.Benchmarks/bin/Release/net10.0/Exporter.Benchmarks.dll "$@"

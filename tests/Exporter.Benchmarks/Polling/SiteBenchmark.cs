@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
 /// <summary>Measures the total cost of monitoring 1, 300 and 1,000 clusters: the exporter, and a Prometheus that
-/// scrapes it and evaluates the shipped rules every 10 s, as in the README.</summary>
+/// scrapes it every 10 s and evaluates the shipped rules.</summary>
 internal static class SiteBenchmark
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -18,20 +18,14 @@ internal static class SiteBenchmark
             var before = exporter.Sample();
             var clock = Stopwatch.StartNew();
             Report.Line($"{clusters} clusters");
+            var shipped = Path.GetFullPath("alerts/clustermgr.rules.yaml");
+            string?[] ruleFiles = clusters == 300 ? [shipped, null] : [shipped];
             var cores = await Task.WhenAll(
-                (
-                    (string?[])
-                        [
-                            Path.GetFullPath("alerts/clustermgr.rules.yaml"),
-                            .. clusters == 300
-                                ? [Path.GetFullPath("alerts/clustermgr-compact.rules.yaml"), null]
-                                : Array.Empty<string?>(),
-                        ]
-                ).Select(rules => PrometheusCost.MeasureAsync([exporter.Metrics], Interval, rules, ct))
+                ruleFiles.Select(rules => PrometheusCost.MeasureAsync([exporter.Metrics], Interval, rules, ct))
             );
-            if (cores is [var classic, var compact, var without])
+            if (cores is [var withRules, var without])
             {
-                Report.Line($"against no rules: classic {classic / without:0.00}, compact {compact / without:0.00}");
+                Report.Line($"against no rules: {withRules / without:0.00}");
             }
 
             var after = exporter.Sample();
