@@ -73,9 +73,9 @@ public sealed class NotificationTests
         var alerts = Enumerable
             .Range(1, 49)
             .Select(host =>
-                CreateAlert(host % 2 == 0 ? "BlobnodeDown" : "DiskBroken", $"{host}", "Degraded: a disk is broken")
+                CreateAlert(host % 2 == 0 ? "HostsDown" : "DiskBroken", $"{host}", "Degraded: a disk is broken")
             )
-            .Append(CreateAlert("ClientsCannotWrite", "", Title));
+            .Append(CreateAlert("AllClientsFail", "", Title));
         (await http.PostAsync("/api/v2/alerts", JsonContent.Create(alerts), Ct)).EnsureSuccessStatusCode();
         var isResolved = endsAt.StartsWith("2026", StringComparison.Ordinal);
         var text = new StringBuilder();
@@ -114,7 +114,7 @@ public sealed class NotificationTests
                 {
                     alertname = $"Clustermgr{name}",
                     cluster = "prod",
-                    severity = "page",
+                    severity = "critical",
                     host = host.Length > 0 ? host : "none",
                 },
                 annotations = new
