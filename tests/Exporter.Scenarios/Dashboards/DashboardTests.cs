@@ -20,7 +20,7 @@ public sealed class DashboardTests
 
     [Theory]
     [MemberData(nameof(Shipped))]
-    public void ShippedDashboardUsesClassicJsonAndTheUidThatAlertsLinkTo(string name)
+    public void ShippedDashboardUsesSchemaVersion39AndTheUidThatAlertsLinkTo(string name)
     {
         var dashboard = Load(GoldenFile.GetRepositoryRoot(), name);
 

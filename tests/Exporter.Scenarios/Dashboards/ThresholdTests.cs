@@ -2,61 +2,55 @@ using static ClustermgrExporter.Tests.Support.Dashboard;
 
 namespace ClustermgrExporter.Scenarios.Dashboards;
 
-/// <summary>Checks that panel colours change exactly at the thresholds of the alert rules.</summary>
+/// <summary>Checks that panel colours change exactly at the thresholds of pages and tickets.</summary>
 public sealed class ThresholdTests
 {
     private static readonly Dictionary<string, DrawnThreshold[]> DrawnThresholds = new()
     {
         ["cluster"] =
         [
-            new("Leader", 1, "NoLeader", "condition=\"no_leader\"", "members that lead == 0"),
-            new("Leader", 2, "TwoLeadersInOneTerm", "condition=\"two_leaders_in_one_term\"", "leaders in one term > 1"),
-            new(
-                "Clients write",
-                1,
-                "ClientsCannotWrite",
-                "condition=\"clients_cannot_write\"",
-                "clients_can_write < 1"
-            ),
-            new("Quorum reads", 1, "QuorumLost", "condition=\"quorum_lost\"", "linearizable_read_up == 0"),
+            new("Leader", 1, PageKind.QuorumDown, PageTrigger.NoLeader, "members that lead == 0"),
+            new("Leader", 2, PageKind.DataAtRisk, PageTrigger.TwoLeadersInOneTerm, "leaders in one term > 1"),
+            new("Clients write", 1, PageKind.SomeClientsFail, PageTrigger.ClientsCannotWrite, "clients_can_write < 1"),
+            new("Quorum reads", 1, PageKind.QuorumDown, PageTrigger.QuorumLost, "linearizable_read_up == 0"),
             new(
                 "Fault tolerance",
                 1,
-                "NoQuorumMargin",
-                "condition=\"no_quorum_margin\"",
+                PageKind.MemberFault,
+                PageTrigger.NoQuorumMargin,
                 "voters that follow - majority <= 0"
             ),
-            new(
-                "Units the worst volume can lose",
-                1,
-                "VolumeAtRisk",
-                "condition=\"volume_at_risk\"",
-                "units left <= 0"
-            ),
-            new("IDCs with lost disks", 2, "BrokenInTwoIdcs", ":count >= 2"),
-            new("Broken disks", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
+            new("Units the worst volume can lose", 1, PageKind.DataAtRisk, PageTrigger.VolumeAtRisk, "units left <= 0"),
+            new("IDCs with lost disks", 2, PageKind.DataAtRisk, PageTrigger.BrokenInTwoIdcs, "IDCs >= 2"),
+            new("Broken disks", 1, PageKind.DiskBroken, PageTrigger.DiskBroken, "broken > 0"),
             new(
                 "Space left at this rate",
                 172_800,
                 "WritableSpaceCritical",
-                "< 2 * 86400 * (min_over_time(cluster_node_type:clustermgr_space_fill_bytes_per_second:1h[3h]) > 0)",
+                "< 2 * 86400 / 3600 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[3h])",
                 "lasts < 2 * 86400"
             ),
             new("Space left at this rate", 1_209_600, "WritableSpaceRunway", "< 14 * 86400"),
             new("Lag of each peer", 1000, "PeerLagging", "> 1000") { Continuous = true },
-            new("Writable share", 0.05, "WritableSpaceCritical", "ratio) < 0.05"),
+            new("Writable share", 0.05, "WritableSpaceCritical", "ratio[1h])) < 0.05"),
             new("Writable share", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
             new("Free chunks by IDC", 0.1, "IdcBottleneck", "ratio < 0.1"),
-            new("Disks by IDC/expired", 0.1, "ExpiredSurge", ">= 0.1"),
-            new("Disks by IDC/broken", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
+            new(
+                "Disks by IDC/expired",
+                0.1,
+                PageKind.HostsDown,
+                PageTrigger.ExpiredSurge,
+                FormattableString.Invariant($"share >= {PagingSettings.Default.ExpiredPercent / 100}")
+            ),
+            new("Disks by IDC/broken", 1, PageKind.DiskBroken, PageTrigger.DiskBroken, "broken > 0"),
             new("Time since the last progress", 3600, "RepairStalled", ") > 3600") { Continuous = true },
             new("Time since the last progress", 3600, "DropStalled", ") > 3600") { Continuous = true },
             new("Services/offline", 1, "ServiceOffline", "== 1") { ReadsAs = "> 0" },
             new(
                 "Volumes that can be allocated",
                 1,
-                "NoAllocatableVolumes",
-                "condition=\"no_allocatable_volumes\"",
+                PageKind.OutOfSpace,
+                PageTrigger.NoAllocatableVolumes,
                 "volumes_allocatable == 0"
             ),
         ],
@@ -65,19 +59,19 @@ public sealed class ThresholdTests
             new(
                 "Clusters/fault tolerance",
                 1,
-                "NoQuorumMargin",
-                "condition=\"no_quorum_margin\"",
+                PageKind.MemberFault,
+                PageTrigger.NoQuorumMargin,
                 "voters that follow - majority <= 0"
             ),
-            new("Clusters/worst volume", 1, "VolumeAtRisk", "condition=\"volume_at_risk\"", "units left <= 0"),
-            new("Clusters/broken disks", 1, "DiskBroken", "condition=\"disk_broken\"", "broken > 0"),
-            new("Clusters/writable", 0.05, "WritableSpaceCritical", "ratio) < 0.05"),
+            new("Clusters/worst volume", 1, PageKind.DataAtRisk, PageTrigger.VolumeAtRisk, "units left <= 0"),
+            new("Clusters/broken disks", 1, PageKind.DiskBroken, PageTrigger.DiskBroken, "broken > 0"),
+            new("Clusters/writable", 0.05, "WritableSpaceCritical", "ratio[1h])) < 0.05"),
             new("Clusters/writable", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
             new(
                 "Clusters/space lasts",
                 172_800,
                 "WritableSpaceCritical",
-                "< 2 * 86400 * (min_over_time(cluster_node_type:clustermgr_space_fill_bytes_per_second:1h[3h]) > 0)",
+                "< 2 * 86400 / 3600 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[3h])",
                 "lasts < 2 * 86400"
             ),
             new("Clusters/space lasts", 1_209_600, "WritableSpaceRunway", "< 14 * 86400"),
@@ -146,9 +140,10 @@ public sealed class ThresholdTests
     [Fact]
     public void ThresholdCheckDetectsAValueThatDiffersFromTheRule()
     {
-        Assert.False(new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio) < 0.06").IsInRule());
-        Assert.NotEqual(0.06, new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio) < 0.05").ByRule());
+        Assert.False(new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio[1h])) < 0.06").IsInRule());
+        Assert.NotEqual(0.06, new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio[1h])) < 0.05").ByRule());
         Assert.Equal(1, new DrawnThreshold("", 1, "ServiceOffline", "> 0").ByRule());
+        Assert.Equal("red", new DrawnThreshold("", 1, PageKind.DiskBroken, PageTrigger.DiskBroken, "> 0").Colour);
         Assert.Equal("yellow", new DrawnThreshold("", 1, "ServiceOffline", "> 0").Colour);
     }
 

@@ -14,6 +14,11 @@ internal sealed partial record DrawnThreshold(
     string? ReadsAs = null
 )
 {
+    /// <summary>A threshold of a page that the analysis decides. The rule only delivers that page.</summary>
+    /// <param name="comparison">The comparison by which the analysis finds the trigger's fault.</param>
+    public DrawnThreshold(string panel, double at, PageKind page, PageTrigger trigger, string comparison)
+        : this(panel, at, $"{page}", $"page=\"{LabelNames.ToLabel(page)}\"", $"{trigger.Key}: {comparison}") { }
+
     /// <summary>True for durations and ratios, where "> N" changes colour at N. For counts, it changes at N +
     /// 1.</summary>
     public bool Continuous { get; init; }
@@ -44,7 +49,7 @@ internal sealed partial record DrawnThreshold(
         Spaces().Replace(Regex.Replace(Rule.Text("expr"), "#.*", ""), " ").Contains(Words, StringComparison.Ordinal);
 
     /// <summary>Red for pages, yellow for tickets.</summary>
-    public string Colour => Rule.Map("labels").Text("severity") == "page" ? "red" : "yellow";
+    public string Colour => Rule.Map("labels").Text("severity") == BuiltInRules.PageSeverity ? "red" : "yellow";
 
     private YamlDotNet.RepresentationModel.YamlMappingNode Rule =>
         AlertFiles.Alerts.Single(alert => alert.Text("alert") == AlertTimeline.Prefix + Alert);

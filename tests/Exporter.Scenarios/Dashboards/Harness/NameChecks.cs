@@ -37,7 +37,7 @@ internal static partial class NameChecks
                 )
             )
         )
-        // Both profiles of the rules record this series, so it shows that one is loaded.
+        // The rules record this series, so it shows that they are loaded.
         .Add("clustermgr:url", ["job", "instance", "url"]);
 
     public static IEnumerable<string> Problems(Dashboard dashboard) =>
