@@ -4,7 +4,7 @@ using ClustermgrSimulator.Access;
 
 namespace ClustermgrExporter.Scenarios.Explored;
 
-/// <summary>Judges the pages of the compact rules under random faults, by what was injected and what clients got.
+/// <summary>Judges the pages under random faults, by what was injected and what clients got.
 /// EXPLORE selects the seeds, as for <see cref="ExploredTests"/>.</summary>
 public sealed class ExploredPagesTests
 {
@@ -87,7 +87,7 @@ public sealed class ExploredPagesTests
             }
         );
 
-        ExploredTests.Report($"{played} incidents played with the compact rules");
+        ExploredTests.Report($"{played} incidents played with client traffic");
         Assert.True(mistakes.IsEmpty, string.Join('\n', mistakes));
     }
 

@@ -65,18 +65,76 @@ public sealed partial class ExploredTests
         Assert.True(shortest.IsEmpty, string.Join('\n', shortest.Order(StringComparer.Ordinal)));
     }
 
-    /// <summary>A known defect of the classic rules. Both exporters page for two dead IDCs, and see them return. For
-    /// the twin, the risk becomes unknown just before keep_firing_for ends, so the rules hold its alert.</summary>
+    /// <summary>The twin keeps the default settings, so the exporter under test differs from it too.</summary>
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
-    public void AClassicAlertStaysOpenIfItsConditionBecomesUnknownSoonAfterItsEnd()
+    public void TheInvariantsFailIfAlertsComeAnHourLate()
     {
-        const ulong Seed = 1798919135;
+        var broken = PlayEveryJudgedFault(config =>
+            config with
+            {
+                Paging = new()
+                {
+                    Delays = PageTrigger.All.ToImmutableDictionary(trigger => trigger, _ => TimeSpan.FromHours(1)),
+                },
+                RuleSettings = new([new("", "MemberDown", "for", "1h"), new("", "SchedulerLeaderDown", "for", "1h")]),
+            }
+        );
 
-        var run = ExploredRun.Play(Seed, InjectedFault.Plan(Seed));
-
-        Assert.Equal(["forgotten VolumeAtRisk"], run.Broken.Keys);
-        Assert.Contains(run.Log, line => Regex.IsMatch(line, @"^[\d:]+ VolumeAtRisk$"));
+        string[] pages =
+        [
+            "missed writes",
+            "missed reads",
+            "late MemberFault",
+            "late SomeClientsFail proxies of z0",
+            "late DiskBroken",
+            "late RepairBlocked scheduler",
+        ];
+        string[] others = ["late MemberDown 10.0.0.1:9998", "late SchedulerLeaderDown", "forgotten SomeClientsFail"];
+        Assert.All([.. pages, .. pages.Select(page => $"beside members: {page}"), .. others], IsAmong(broken));
     }
+
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
+    public void TheInvariantsFailIfPagesResolveHoursLate()
+    {
+        var broken = PlayEveryJudgedFault(config =>
+            config with
+            {
+                Paging = new() { HoldDown = TimeSpan.FromHours(5) },
+            }
+        );
+
+        string[] pages =
+        [
+            "false SomeClientsFail proxies of z0",
+            "wrong QuorumDown",
+            "wrong MemberFault",
+            "wrong SomeClientsFail proxies of z0",
+            "wrong RepairBlocked scheduler",
+        ];
+        string[] others = ["invented QuorumDown", "remembered QuorumDown"];
+        Assert.All([.. pages, .. pages.Select(page => $"beside members: {page}"), .. others], IsAmong(broken));
+    }
+
+    /// <summary>Seed 3 has three members, a canary and sidecars, and no operator.</summary>
+    private static IEnumerable<string> PlayEveryJudgedFault(Func<ExporterConfig, ExporterConfig> misconfigure)
+    {
+        InjectedFault[] plan =
+        [
+            new(300, 900, "kill", Who: 1),
+            new(1100, 90, "kill", Who: 3),
+            new(1300, 600, "service", Who: 0),
+            new(1300, 600, "service", Who: 1),
+            new(1400, 1, "broken", Who: 0),
+        ];
+        return ExploredRun.Play(3, plan, misconfigure).Broken.Keys;
+    }
+
+    private static Action<string> IsAmong(IEnumerable<string> broken) =>
+        invariant =>
+            Assert.True(
+                broken.Any(found => found.StartsWith(invariant, StringComparison.Ordinal)),
+                $"only these fail: {string.Join(", ", broken)}"
+            );
 
     private static string Describe(IReadOnlyCollection<Recovery> recoveries)
     {

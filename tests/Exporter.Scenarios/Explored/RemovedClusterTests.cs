@@ -14,12 +14,12 @@ public sealed class RemovedClusterTests
         cluster.Kill(2);
         cluster.Kill(3);
         Advance(120);
-        Assert.Contains(alertmanager.Firing, IsAlert("QuorumLost"));
+        Assert.Contains(alertmanager.Firing, IsAlert("QuorumDown"));
 
         exporter.Reload(config with { Clusters = [] });
         Advance(60);
 
-        Assert.DoesNotContain(alertmanager.Firing, IsAlert("QuorumLost"));
+        Assert.DoesNotContain(alertmanager.Firing, IsAlert("QuorumDown"));
         Assert.Empty(exporter.Errors);
 
         void Advance(int seconds)

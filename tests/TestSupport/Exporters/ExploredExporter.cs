@@ -15,6 +15,7 @@ internal sealed class ExploredExporter : IDisposable, ILogEventSink
         "cubefs_cluster",
         "page",
         "severity",
+        "ticket",
     ];
 
     private readonly TestExporter _exporter;
@@ -161,10 +162,11 @@ internal sealed class ExploredExporter : IDisposable, ILogEventSink
         _exporter.Stop();
     }
 
+    /// <summary>Returns the name and the subject. A ticket has its own name, also if Prometheus delivers it.</summary>
     public static string GetName(Alert alert)
     {
         var subject = alert.Labels.Where(label => !CommonLabels.Contains(label.Key)).Select(label => label.Value);
-        return string.Join(' ', subject.Prepend(alert.Name));
+        return string.Join(' ', subject.Prepend(alert.Labels.GetValueOrDefault("ticket", alert.Name)));
     }
 
     private void UseSite(string site) =>

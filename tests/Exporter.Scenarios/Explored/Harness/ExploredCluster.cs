@@ -12,6 +12,7 @@ internal sealed class ExploredCluster : IDisposable
     private readonly TempFolder _folder = new();
     private readonly List<(double At, string Command)> _commandLog = [];
     private readonly string _settings;
+    private readonly Func<ExporterConfig, ExporterConfig> _misconfigure;
     private readonly List<byte[]> _blobs = [];
     private readonly List<string> _postponed = [];
     private readonly List<string> _onSiteCommands = [];
@@ -19,8 +20,10 @@ internal sealed class ExploredCluster : IDisposable
 
     private string _site = "";
 
-    public ExploredCluster(ulong seed)
+    /// <param name="misconfigure">Changes the configuration of all exporters but the twin.</param>
+    public ExploredCluster(ulong seed, Func<ExporterConfig, ExporterConfig> misconfigure)
     {
+        _misconfigure = misconfigure;
         Alertmanager = new(Clock);
         HasCanary = seed % 2 == 1;
         IsTended = seed / 8 % 2 == 1;
@@ -47,8 +50,8 @@ internal sealed class ExploredCluster : IDisposable
         {
             Do($"firewall {(seed % 7 == 5 ? "drop" : "reject")}");
         }
-        Config = CreateConfig();
-        Twin = new(Config, Simulated, Clock, folder: null);
+        Config = _misconfigure(CreateConfig());
+        Twin = new(CreateConfig(), Simulated, Clock, folder: null);
         StartExporter();
         if (seed % 3 == 0)
         {
@@ -204,7 +207,7 @@ internal sealed class ExploredCluster : IDisposable
                 StartExporter();
                 break;
             case ["exporters", "reload"]:
-                Config = CreateConfig(label: $"{_commandLog.Count}");
+                Config = _misconfigure(CreateConfig(label: $"{_commandLog.Count}"));
                 _site = $"{_commandLog.Count}";
                 Exporter?.Reload(Config, _site);
                 break;
@@ -272,7 +275,8 @@ internal sealed class ExploredCluster : IDisposable
         });
 
     /// <param name="changedAt">When the cluster last changed, in seconds since the start of the run.</param>
-    public Moment Evaluate(double changedAt)
+    /// <param name="faultBeganAt">When the last fault was injected into the cluster.</param>
+    public Moment Evaluate(double changedAt, double faultBeganAt)
     {
         var clients = TryAsClients().ToImmutableArray();
         return Simulated.Update(() =>
@@ -284,6 +288,7 @@ internal sealed class ExploredCluster : IDisposable
             return new Moment(
                 Seconds,
                 changedAt,
+                faultBeganAt,
                 clients,
                 HasCanary,
                 state.Firewall != Firewall.Off,
@@ -357,7 +362,7 @@ internal sealed class ExploredCluster : IDisposable
         Do($"remove {old}");
         Do($"voter {id}");
         Do($"start {id}");
-        Config = CreateConfig();
+        Config = _misconfigure(CreateConfig());
         _commandLog.Add((Seconds, $"exporters watch {string.Join(' ', Listed.Select(member => member.Id))}"));
         Exporter?.Reload(Config, _site);
         Twin.Reload(CreateConfig());

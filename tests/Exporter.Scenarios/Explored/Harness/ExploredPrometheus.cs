@@ -8,6 +8,9 @@ internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock c
     /// <summary>The scrape interval, in seconds.</summary>
     public const double Interval = 15;
 
+    /// <summary>The seconds for which the rule ClustermgrTicket bridges the absence of a ticket.</summary>
+    public const double TicketLookback = 180;
+
     private readonly ClusterRuleEvaluator _evaluator = new(Matrix.Rules, new SampleTimes(), null);
     private readonly Dictionary<string, (string Metric, LabelSet Labels)> _series = new(StringComparer.Ordinal);
     private readonly Dictionary<string, SimulatedExporter> _exporters = new(StringComparer.Ordinal);
@@ -38,7 +41,10 @@ internal sealed class ExploredPrometheus(SimulatedCluster cluster, ManualClock c
                 },
                 () => new SidecarHandler(cluster, clock, beside),
                 clock
-            );
+            )
+            {
+                DecidesTickets = true,
+            };
         }
     }
 

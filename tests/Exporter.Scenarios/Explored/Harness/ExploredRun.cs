@@ -8,9 +8,6 @@ internal sealed class ExploredRun
 
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
 
-    private static readonly string[] OutageSymptoms =
-        "ClusterBlind QuorumLost NoLeader MemberHangs ClientsCannotWrite ClientsCannotRead ProxiesDown".Split(' ');
-
     private readonly ExploredCluster _cluster;
     private readonly Dictionary<string, string> _broken = [];
     private readonly List<string> _log = [];
@@ -23,9 +20,8 @@ internal sealed class ExploredRun
     /// <summary>The alerts that the reference exporter (the twin) fires and that the exporter under test has also
     /// fired.</summary>
     private readonly HashSet<string> _shared = [];
-    private int _outages;
-    private bool _didClientsWork = true;
     private double _changedAt;
+    private double _faultBeganAt;
     private double? _unsureAt;
     private string _lastIncidents = "";
 
@@ -33,14 +29,19 @@ internal sealed class ExploredRun
     {
         _cluster = cluster;
         _central = new("", _broken, _log);
-        _sidecars = new("beside members: ", _broken, _log);
+        _sidecars = new("beside members: ", _broken, _log) { TicketsEndLaterBy = ExploredPrometheus.TicketLookback };
         _twin = new("twin: ", _broken, _log);
-        _recovery = cluster.IsTended ? new(cluster, new("operator: ", _broken, _log)) : null;
+        _recovery = cluster.IsTended ? new(cluster, new("operator: ", _broken, _log), _central.GetHoldDown) : null;
     }
 
-    public static ExploredResult Play(ulong seed, IEnumerable<InjectedFault> plan)
+    /// <param name="misconfigure">Changes the configuration of all exporters but the twin.</param>
+    public static ExploredResult Play(
+        ulong seed,
+        IEnumerable<InjectedFault> plan,
+        Func<ExporterConfig, ExporterConfig>? misconfigure = null
+    )
     {
-        using var cluster = new ExploredCluster(seed);
+        using var cluster = new ExploredCluster(seed, misconfigure ?? (config => config));
         var run = new ExploredRun(cluster);
         var acts = new PriorityQueue<(InjectedFault Of, string? Command), (int At, int Order)>();
         var order = 0;
@@ -59,6 +60,7 @@ internal sealed class ExploredRun
             {
                 var (begin, end) = act.Of.Resolve(cluster);
                 begin.ToList().ForEach(cluster.Do);
+                run._faultBeganAt = act.Of.IsOfExporter ? run._faultBeganAt : cluster.Seconds;
                 foreach (var one in end.Where(_ => run._recovery is null || !act.Of.CanBeMended))
                 {
                     acts.Enqueue((act.Of, one.Command), (one.At, order++));
@@ -100,7 +102,7 @@ internal sealed class ExploredRun
             _cluster.Exporter?.Settle();
             _cluster.Prometheus?.Advance();
             _cluster.DoAgain();
-            var moment = _cluster.Evaluate(_changedAt);
+            var moment = _cluster.Evaluate(_changedAt, _faultBeganAt);
             Check(moment);
             // The operator acts last, so that the checks see a fault that is mended at once.
             if (_recovery?.Advance(moment, _cluster.Exporter) is true)
@@ -153,11 +155,11 @@ internal sealed class ExploredRun
         var others = _cluster.Twin.Firing!.Keys.ToHashSet();
         _shared.UnionWith(firing);
         _shared.IntersectWith(others);
-        // Exclude alerts that depend on chance. A canary that starts while writes fail has no blob to read or delete,
-        // and its writes hit a read-only member only at random.
+        // Exclude alerts that depend on chance. A canary that starts while writes fail has no blob to delete, and its
+        // writes hit a read-only member only at random.
         string[] byChance = _cluster.IsAnyReadOnly
-            ? ["ClientsCannotRead", "DeletionsFail", "ClientsCannotWrite"]
-            : ["ClientsCannotRead", "DeletionsFail"];
+            ? [nameof(ConditionKind.DeletionsFail), nameof(PageKind.SomeClientsFail), nameof(PageKind.AllClientsFail)]
+            : [nameof(ConditionKind.DeletionsFail)];
         // A restarted exporter lacks history: how long a host has been unreachable, whether probes reached an IDC
         // earlier, and lists that cannot be read without a leader. Its alerts may therefore fire later.
         var isUnsure =
@@ -176,9 +178,7 @@ internal sealed class ExploredRun
             )
             .Select(alert => alert.Name)
             .ToHashSet();
-        // Two tickets depend on an earlier fault, which a restart forgets. NoQuorumMargin and DiskBroken still page.
-        string[] forgettable = [.. byChance, "MemberStillDown", "AnotherDiskBroken"];
-        foreach (var name in firing.Union(others).Where(name => !forgettable.Contains(name.Split(' ')[0])))
+        foreach (var name in firing.Union(others).Where(name => !byChance.Contains(name.Split(' ')[0])))
         {
             // Missing history is no excuse for an alert that the exporter has already fired.
             var canKnow = _shared.Contains(name) || !(now.Seconds - _unsureAt < LongestWait);
@@ -216,7 +216,6 @@ internal sealed class ExploredRun
     private void CheckAlertmanager(Moment now, HashSet<string> announced)
     {
         var held = _cluster.Alertmanager.Firing.ToHashSet();
-        CheckOutage(now, held.RemoveWhere(alert => alert.Contains("=ClustermgrOutage ", StringComparison.Ordinal)) > 0);
         foreach (var alert in announced.Union(held))
         {
             var differs = !_cluster.Alertmanager.IsDown && announced.Contains(alert) != held.Contains(alert);
@@ -228,30 +227,6 @@ internal sealed class ExploredRun
                     $"Alertmanager {(held.Contains(alert) ? "still holds" : "has not heard of")} {alert}"
                 );
             }
-        }
-    }
-
-    /// <summary>Outage is only sent, never listed. It must accompany its symptoms, and resolve once clients
-    /// work.</summary>
-    private void CheckOutage(Moment now, bool isHeld)
-    {
-        var isReachable = !_cluster.Alertmanager.IsDown;
-        var hasSymptom = _cluster.Exporter!.Firing!.Keys.Any(alert => OutageSymptoms.Contains(alert.Split(' ')[0]));
-        var clientsWork = now.Clients.All(client => client.Writes && client.Reads);
-        if (For("a symptom without Outage", isReachable && hasSymptom && !isHeld) > 60)
-        {
-            _central.Break(now, "untold Outage", "a symptom pages by itself");
-        }
-        // docs/alerting.md: a minute, or a quarter more than a pause of up to five minutes if the fault came back.
-        _outages += !clientsWork && _didClientsWork ? 1 : 0;
-        _didClientsWork = clientsWork;
-        var holdDown = _outages > 1 ? 375 : 60;
-        if (
-            For("Outage without a symptom", isReachable && isHeld && !hasSymptom && clientsWork)
-            > 120 + now.ResolvesLaterBy + holdDown
-        )
-        {
-            _central.Break(now, "ghost Outage", "keeps firing although clients work");
         }
     }
 
@@ -322,7 +297,7 @@ internal sealed class ExploredRun
     {
         using var fresh = new ExploredExporter(_cluster.Config, _cluster.Simulated, _cluster.Clock, folder: null);
         Advance(_cluster.Seconds + 900);
-        var now = _cluster.Evaluate(_changedAt);
+        var now = _cluster.Evaluate(_changedAt, _faultBeganAt);
         var old = _cluster.Exporter!;
         var alerts = old.Alerts!.Keys.ToHashSet();
         alerts.SymmetricExceptWith(fresh.Alerts!.Keys);

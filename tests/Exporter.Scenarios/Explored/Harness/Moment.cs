@@ -4,6 +4,7 @@ namespace ClustermgrExporter.Scenarios.Explored;
 /// observed.</summary>
 /// <param name="Seconds">The time since the start of the run.</param>
 /// <param name="ChangedAt">When the cluster last changed, in seconds since the start of the run.</param>
+/// <param name="FaultBeganAt">When the last fault was injected into the cluster.</param>
 /// <param name="Clients">Whether clients can write and read, by IDC.</param>
 /// <param name="HasCanary">Without a canary, failing reads are detected only if an IDC has no proxy.</param>
 /// <param name="HasFirewall">Whether probes are blocked.</param>
@@ -15,6 +16,7 @@ namespace ClustermgrExporter.Scenarios.Explored;
 internal sealed record Moment(
     double Seconds,
     double ChangedAt,
+    double FaultBeganAt,
     ImmutableArray<(string Idc, bool Writes, bool Reads)> Clients,
     bool HasCanary,
     bool HasFirewall,

@@ -16,15 +16,17 @@ internal sealed class Recovery
 
     private readonly ExploredCluster _cluster;
     private readonly AlertInvariantChecker _judge;
+    private readonly Func<string, double> _getHoldDown;
     private readonly Operator _operator;
     private readonly Durations _durations = new();
     private Moment? _now;
     private (Moment Moment, bool IsLed)? _before;
     private (double At, bool NeededOnSiteWork)? _episode;
 
-    public Recovery(ExploredCluster cluster, AlertInvariantChecker judge)
+    /// <param name="getHoldDown">Returns the longest hold-down of an open page, in seconds.</param>
+    public Recovery(ExploredCluster cluster, AlertInvariantChecker judge, Func<string, double> getHoldDown)
     {
-        (_cluster, _judge) = (cluster, judge);
+        (_cluster, _judge, _getHoldDown) = (cluster, judge, getHoldDown);
         _operator = new(cluster, Impact);
     }
 
@@ -42,7 +44,12 @@ internal sealed class Recovery
     {
         _now = now;
         var isHurt = !now.IsReadOnly && now.Clients.Any(client => !client.Writes || !client.Reads);
-        var pages = exporter?.Firing?.Where(alert => alert.Value == "page").Select(alert => alert.Key).ToList() ?? [];
+        var pages =
+            exporter
+                ?.Firing?.Where(alert => alert.Value == BuiltInRules.PageSeverity)
+                .Select(alert => alert.Key)
+                .ToList()
+            ?? [];
         var incidents = exporter?.Firing is null ? (ImmutableArray<Incident>?)null : exporter.Analysis.Incidents;
         Count(now, isHurt, pages.Count > 0, incidents);
         CheckWhatWasDone(now);
@@ -61,16 +68,11 @@ internal sealed class Recovery
         return true;
     }
 
-    /// <summary>The seconds for which a page may outlast its fault, as docs/alerting-reference.md gives them.</summary>
+    /// <summary>The seconds for which a page may outlast its fault. Pages that a rule computes look back instead of
+    /// having a hold-down.</summary>
     /// <param name="page">The name and subject of the alert.</param>
-    private static double GetEnding(string page) =>
-        page.Split(' ')[0] switch
-        {
-            "ExpiredSurge" or "BrokenInTwoIdcs" or "VolumeAtRisk" => 420,
-            "LeaderFlapping" or "CommitWentBack" or "TwoLeadersInOneTerm" or "BlobsLost" or "WritableSpaceCritical" =>
-                1200,
-            _ => 150,
-        };
+    private double GetEnding(string page) =>
+        Enum.TryParse<PageKind>(page.Split(' ')[0], out _) ? _getHoldDown(page) : 1200;
 
     /// <summary>Checks that the members and IDCs which an urgent incident blames are really faulty.</summary>
     private void CheckCauses(Moment now, ImmutableArray<Incident> incidents)
