@@ -82,8 +82,9 @@ internal sealed class Recovery
         {
             foreach (var subject in incident.Subjects)
             {
-                var isWell =
-                    members.FirstOrDefault(member => member.Name == subject)?.Works ?? !_cluster.IsHurt(subject);
+                var isWell = members.FirstOrDefault(member => member.Name == subject) is { } blamed
+                    ? blamed.Works && (blamed.HasCounted || incident.Cause != "member_uncounted")
+                    : !_cluster.IsHurt(subject);
                 if (For($"{subject} is well, not {incident.Cause}", isWell) > Lag)
                 {
                     _judge.Break(now, $"wrong cause {incident.Cause}", $"{incident.Title}: {subject} is well");
