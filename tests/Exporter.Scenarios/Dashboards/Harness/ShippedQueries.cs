@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Scenarios.Dashboards;
 internal sealed record ShownRow(Dictionary<string, string> Labels, double Value);
 
 /// <summary>The queries of the tiles and tables in open rows, of the graphs above the first row, and of the row
-/// "Repair". promtool evaluates them beside the compact rules.</summary>
+/// "Repair". promtool evaluates them beside the shipped rules.</summary>
 internal static partial class ShippedQueries
 {
     /// <summary>Names are such as "cluster/Broken disks/A".</summary>
