@@ -110,18 +110,24 @@ internal static class ClusterDashboardFacts
                 RepairOff,
                 now - 600_000,
                 now + 600_000,
-                ("alertname", "ClustermgrRepairOffWithBrokenDisks"),
-                ("severity", "page"),
-                ("task", "disk_repair")
+                ("alertname", "ClustermgrRepairBlocked"),
+                ("severity", "critical"),
+                ("subject", "disk_repair")
             )
-            .Within(Leaderless, now - 600_000, now + 600_000, ("alertname", "ClustermgrNoLeader"), ("severity", "page"))
+            .Within(
+                Leaderless,
+                now - 600_000,
+                now + 600_000,
+                ("alertname", "ClustermgrQuorumDown"),
+                ("severity", "critical")
+            )
             .Within(
                 Ineffective,
                 now - 600_000,
                 now + 600_000,
                 ("alertname", "ClustermgrTaskSwitchIneffective"),
-                ("severity", "ticket"),
-                ("task", "balance")
+                ("severity", "warning"),
+                ("subject", "balance")
             )
             .Is(Healthy, 0, ("note", "No alert is firing"))
             .None("unknown")

@@ -3,8 +3,8 @@ using ClustermgrSimulator.Faults;
 namespace ClustermgrExporter.EndToEnd.Dashboards;
 
 /// <summary>Test fixture: simulated clusters with different faults, exporters that poll them, and a Prometheus with the
-/// shipped rules. To keep the tests short, elections, refreshes and polls take about a second, and every `for` duration
-/// in the rules is divided by 60.</summary>
+/// shipped rules. To keep the tests short, elections, refreshes and polls take about a second, and the alerts that the
+/// tests expect fire within seconds.</summary>
 public sealed class DashboardClusters : IAsyncLifetime
 {
     /// <summary>A healthy cluster that four exporters poll.</summary>
@@ -52,7 +52,18 @@ public sealed class DashboardClusters : IAsyncLifetime
     /// <summary>The time range that is selected in the dashboards.</summary>
     internal static readonly TimeSpan Range = TimeSpan.FromSeconds(20);
 
-    private const int Divisor = 60;
+    private const string ShortDelays = """
+        paging:
+          delays: { no_leader: 1s, quorum_lost: 1s, cluster_blind: 1s, repair_off_with_broken_disks: 5s }
+        rules:
+          set:
+            MemberAuthRefused: { for: 5s }
+            MemberDown: { for: 5s }
+            PeerLagging: { for: 5s }
+            SchemaDrift: { for: 5s }
+            TaskSwitchIneffective: { for: 5s }
+
+        """;
 
     private static readonly string[] ClusterNames =
     [
@@ -151,9 +162,9 @@ public sealed class DashboardClusters : IAsyncLifetime
         );
         BreakMembers();
 
-        var rules = ShippedAlerts.Divide(ShippedAlerts.Rules, Divisor, "for", "keep_firing_for");
+        var rules = ShippedAlerts.Divide(ShippedAlerts.Rules, 60, "for");
         // Remove the rule groups' own interval, so that the global evaluation_interval of 1 s applies.
-        var path = _folder.Write("rules.yaml", rules.Replace("    interval: 10s\n", "", StringComparison.Ordinal));
+        var path = _folder.Write("rules.yaml", Regex.Replace(rules, "(?m)^ +interval: .*\n", ""));
         _store = await PrometheusProcess.StartAsync(_ => "{}", ct);
         Started = TimeProvider.System.GetUtcNow();
         _prometheus = await PrometheusProcess.StartAsync(
@@ -267,7 +278,8 @@ public sealed class DashboardClusters : IAsyncLifetime
         IEnumerable<(string Name, ImmutableArray<string> Members)> clusters,
         Uri? access = null
     ) =>
-        "poll_interval: 1s\ntimeout: 900ms\ntask_interval: 2s\ndisk_interval: 2s\nservice_interval: 2s\n"
+        ShortDelays
+        + "poll_interval: 1s\ntimeout: 900ms\ntask_interval: 2s\ndisk_interval: 2s\nservice_interval: 2s\n"
         + "scheduler_interval: 2s\nclusters:\n"
         + string.Concat(
             clusters.Select(cluster =>

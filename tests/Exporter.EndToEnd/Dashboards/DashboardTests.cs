@@ -225,25 +225,20 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         foreach (
             var (dashboard, annotation, cluster, label) in ((string, string, string, (string, string)[])[])
                 [
-                    (
-                        "cluster",
-                        "Pages",
-                        DashboardClusters.RepairOff,
-                        [("alertname", "ClustermgrRepairOffWithBrokenDisks")]
-                    ),
+                    ("cluster", "Pages", DashboardClusters.RepairOff, [("alertname", "ClustermgrRepairBlocked")]),
                     ("cluster", "Leader changes", DashboardClusters.Elected, []),
                     (
                         "fleet",
                         "Pages",
                         DashboardClusters.RepairOff,
-                        [("alertname", "ClustermgrRepairOffWithBrokenDisks"), ("cluster", DashboardClusters.RepairOff)]
+                        [("alertname", "ClustermgrRepairBlocked"), ("cluster", DashboardClusters.RepairOff)]
                     ),
                     ("fleet", "Leader changes", DashboardClusters.Elected, [("cluster", DashboardClusters.Elected)]),
                     (
                         "exporter",
                         "Alerts",
                         DashboardClusters.Drifting,
-                        [("alertname", "ClustermgrSchemaDrift"), ("cluster", DashboardClusters.Drifting)]
+                        [("ticket", "SchemaDrift"), ("cluster", DashboardClusters.Drifting)]
                     ),
                     ("exporter", "Leader changes", DashboardClusters.Elected, [("cluster", DashboardClusters.Elected)]),
                 ]

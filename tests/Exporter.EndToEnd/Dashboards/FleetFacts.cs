@@ -78,6 +78,6 @@ internal static class FleetFacts
             .Is(RepairOff, 5)
             .None(Blind)
             .Panel("Firing alerts")
-            .Within("", 4, 40, ("severity", "page"))
-            .Within("", 4, 40, ("severity", "ticket"));
+            .Within("", 4, 40, ("severity", "critical"))
+            .Within("", 4, 40, ("severity", "warning"));
 }

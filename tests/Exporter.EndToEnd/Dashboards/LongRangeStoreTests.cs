@@ -40,7 +40,7 @@ public sealed class LongRangeStoreTests
         foreach (var range in (long[])[7 * Day, 30 * Day])
         {
             AssertShownOnlyDuring(month.MemberDown, "cluster/Members over time/A", range, 0, month.DownMember);
-            AssertShownOnlyDuring(month.MemberDown, "fleet/Firing alerts/A", range, 1, "page");
+            AssertShownOnlyDuring(month.MemberDown, "fleet/Firing alerts/A", range, 1, "critical");
             AssertShownOnlyDuring(month.VolumesDegraded, "cluster/Units the worst volume can lose/A", range, 3);
             AssertShownOnlyDuring(month.VolumesDegraded, "cluster/Degraded volumes/A", range, 24);
         }

@@ -79,7 +79,12 @@ internal sealed class StoredMonth
 
     private static IEnumerable<ExposedSample> GetSeriesOfFaults()
     {
-        (string, string)[] alert = [("cluster", Cluster), ("alertname", "ClustermgrMemberFault"), ("severity", "page")];
+        (string, string)[] alert =
+        [
+            ("cluster", Cluster),
+            ("alertname", "ClustermgrMemberFault"),
+            ("severity", "critical"),
+        ];
         return
         [
             new("clustermgr_worst_volume_units_left", [("cluster", Cluster), ("kind", "exact")], "3"),
