@@ -13,6 +13,7 @@ public sealed class DirectAlertsTests
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await DirectPages.AlertmanagerAsync(receiver);
         using var folder = new TempFolder();
+        using var deadMansSwitch = new StubServer();
         await using var clusters = new NamedClusters("no-quorum", "blind", "disk", "well");
         var file = folder.Write(
             "exporter.yaml",
@@ -24,6 +25,7 @@ public sealed class DirectAlertsTests
             alerting:
               alertmanagers: [{ url: {{alertmanager.Url}} }]
               when: always
+              heartbeat_url: {{deadMansSwitch.Url}}
               external_labels: { datacenter: eu1 }
             """
         );
@@ -40,10 +42,10 @@ public sealed class DirectAlertsTests
                 clusters["blind"].Simulated.Kill(node);
             }
             var quorum = await DirectPages.PageAsync(receiver, "no-quorum", exporter);
-            Assert.Equal(["Outage"], quorum.FiringAlerts);
+            Assert.Equal(["QuorumDown"], quorum.FiringAlerts);
             var alert = quorum.Alerts[0];
             Assert.Equal(
-                ["alertname", "cluster", "datacenter", "page", "scope", "severity"],
+                ["alertname", "cluster", "cubefs_cluster", "datacenter", "page", "severity"],
                 alert.Labels.Keys.Order(StringComparer.Ordinal)
             );
             Assert.Equal(
@@ -56,12 +58,12 @@ public sealed class DirectAlertsTests
                 StringComparison.Ordinal
             );
             Assert.EndsWith(
-                "/runbooks.md?cluster=no-quorum#clustermgroutage",
+                "/runbooks.md?cluster=no-quorum#clustermgrquorumdown",
                 alert.Annotations["runbook_url"],
                 StringComparison.Ordinal
             );
             var blind = await DirectPages.PageAsync(receiver, "blind", exporter);
-            Assert.Equal(["Outage"], blind.FiringAlerts);
+            Assert.Equal(["QuorumDown"], blind.FiringAlerts);
             Console.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
@@ -82,7 +84,7 @@ public sealed class DirectAlertsTests
             await DirectPages.EndAsync(receiver, "no-quorum", exporter);
             Assert.Equal(2, receiver.Of(AlertChain.Pages, "no-quorum").Count);
             Assert.Empty(receiver.Of(AlertChain.Pages, "well"));
-            Assert.Contains(receiver.All, notification => notification.Receiver == AlertChain.Watchdog);
+            Assert.NotEmpty(deadMansSwitch.Requests);
         }
         finally
         {
@@ -90,12 +92,13 @@ public sealed class DirectAlertsTests
         }
     }
 
+    /// <param name="renamed">The severities of a rules file; null for the built-in rules.</param>
     [Theory]
-    [InlineData("clustermgr", "page", "page")]
-    [InlineData("clustermgr-compact", "page", "critical")]
-    [InlineData("clustermgr-compact", "ticket", "warning")]
+    [InlineData("page=page", "page", "page")]
+    [InlineData(null, "page", "critical")]
+    [InlineData(null, "ticket", "warning")]
     public async Task AlertingTestCommandReportsWhichAlertmanagersAcceptedTheAlert(
-        string rules,
+        string? renamed,
         string severity,
         string sent
     )
@@ -104,10 +107,13 @@ public sealed class DirectAlertsTests
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await DirectPages.AlertmanagerAsync(receiver);
         using var folder = new TempFolder();
+        var rulesFile = renamed is null
+            ? ""
+            : $"rules_file: {folder.Write("rules.yaml", await ShippedAlerts.PrintRulesAsync($"--severity={renamed}"))}";
         var file = folder.Write(
             "exporter.yaml",
             $$"""
-            rules_file: {{ProgramUnderTest.Repository}}/alerts/{{rules}}.rules.yaml
+            {{rulesFile}}
             clusters: [{ name: a, members: ['http://127.0.0.1:1'] }]
             alerting:
               alertmanagers: [{ url: {{alertmanager.Url}} }, { url: 'http://127.0.0.1:1' }]
@@ -115,7 +121,7 @@ public sealed class DirectAlertsTests
             """
         );
         var (exit, output, error) = await ExporterProcess.RunAsync(
-            ["alerting", "test", $"--config.file={file}", $"--severity={severity}", "--keep"],
+            ["alerting", "test", $"--config.file={file}", $"--severity={severity}"],
             Ct
         );
         Assert.Equal((1, ""), (exit, error));

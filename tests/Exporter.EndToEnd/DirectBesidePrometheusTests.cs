@@ -64,7 +64,7 @@ public sealed class DirectBesidePrometheusTests
             );
             await Task.Delay(TimeSpan.FromSeconds(30), Ct);
             Assert.Single(receiver.Of(AlertChain.Pages, "both"));
-            var known = await alertmanager.LabelsAsync("ClustermgrOutage", Ct);
+            var known = await alertmanager.LabelsAsync("ClustermgrQuorumDown", Ct);
             Assert.Equal(Text(labels), Text(Assert.Single(known)));
 
             prometheus = await StartAsync();

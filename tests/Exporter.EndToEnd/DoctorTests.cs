@@ -43,18 +43,14 @@ public sealed class DoctorTests
                 "test",
                 "-c",
                 "test",
-                "severity=~critical|page",
+                "severity=critical",
                 If("silence", "cluster=clustermgr", "subject=z0"),
             ],
             null,
             Ct
         );
-        var shipped = $"{ProgramUnderTest.Repository}/alerts/clustermgr";
-        var rules = If(
-            "old-rules",
-            $"{ProgramUnderTest.Repository}/tests/Exporter.Tests/Released/rules-46549ae.yaml",
-            $"{shipped}-compact.rules.yaml"
-        );
+        var rules = If("old-rules", UpgradeTests.GetOldRules("compact"), Site.Rules);
+        var secondSet = If("two-sets", folder.Write("copy.rules.yaml", ShippedAlerts.Rules));
         var job = $$"""
             scrape_configs:
             - job_name: clustermgr
@@ -68,7 +64,7 @@ public sealed class DoctorTests
         await using var prometheus = await PrometheusProcess.StartAsync(
             _ =>
                 If("detached", "", Attach(alertmanager))
-                + If("no-rules", "", $"rule_files: [{rules}, {If("two-sets", $"{shipped}.rules.yaml")}]\n")
+                + If("no-rules", "", $"rule_files: [{rules}, {secondSet}]\n")
                 + If("no-job", "", job),
             Ct
         );
@@ -116,7 +112,7 @@ public sealed class DoctorTests
             web
         );
         var config = $$"""
-            rule_files: [{{ProgramUnderTest.Repository}}/alerts/clustermgr-compact.rules.yaml]
+            rule_files: [{{Site.Rules}}]
             alerting: { alertmanagers: [{ {{Target(alertmanager.Url)}} }] }
             scrape_configs: [{ job_name: clustermgr, scrape_interval: 5s, {{Target(exporter.Metrics)}} }]
             """;
@@ -166,7 +162,7 @@ public sealed class DoctorTests
         var cluster = site.Keep(LocalCluster.Start());
         var exporter = site.Keep(await ExporterProcess.StartAsync([.. cluster.Flags], Ct));
         var prometheus = await site.StartServerAsync(
-            $"rule_files: [{Site.CompactRules}]\n{Attach(await site.StartAlertmanagerAsync())}"
+            $"rule_files: [{Site.Rules}]\n{Attach(await site.StartAlertmanagerAsync())}"
                 + Site.Scrape("", exporter).Replace("targets: [", "targets: ['127.0.0.1:1', ", StringComparison.Ordinal)
         );
         using var gateway = WireMockServer.Start();
@@ -202,7 +198,7 @@ public sealed class DoctorTests
         var cluster = site.Keep(LocalCluster.Start());
         var exporter = site.Keep(await ExporterProcess.StartAsync([.. cluster.Flags], Ct));
         var prometheus = await site.StartServerAsync(
-            $"rule_files: [{Site.CompactRules}]\n{Attach(await site.StartAlertmanagerAsync())}"
+            $"rule_files: [{Site.Rules}]\n{Attach(await site.StartAlertmanagerAsync())}"
                 + Site.Scrape($"metric_relabel_configs: [{{ target_label: {label}, replacement: eu }}],", exporter)
         );
         string[] flags = [.. cluster.Flags, $"--exporter={exporter.Root}", $"--prometheus={prometheus}"];
@@ -264,7 +260,7 @@ public sealed class DoctorTests
             )
         );
         var prometheus = await site.StartServerAsync(
-            $"rule_files: [{Site.CompactRules}]\n{Attach(await site.StartAlertmanagerAsync())}"
+            $"rule_files: [{Site.Rules}]\n{Attach(await site.StartAlertmanagerAsync())}"
                 + Site.Scrape("", first)
                     .Replace("targets: [", $"targets: ['{balancer.Root.Authority}', ", StringComparison.Ordinal)
         );

@@ -49,7 +49,7 @@ public sealed class HostTests
     {
         using var folder = new TempFolder();
         var file = Path.Combine(folder.Path, "rules.yaml");
-        await ExporterProcess.RunAsync(["rules", "--drop=TermChurn", $"--output={file}"], Ct);
+        await ExporterProcess.RunAsync(["rules", "--drop=NameClash", $"--output={file}"], Ct);
         var before = await File.ReadAllTextAsync(file, Ct);
 
         await using var command = ProgramUnderTest.StartAfter(
@@ -150,7 +150,7 @@ public sealed class HostTests
     }
 
     [Theory]
-    [InlineData("rules --output=DIR/rules.yaml --drop=TermChurn")]
+    [InlineData("rules --output=DIR/rules.yaml --drop=NameClash")]
     [InlineData("init ADDRESS --output=DIR/new --secret-file=DIR/file")]
     [InlineData("doctor --clustermgr.url=http://ADDRESS --prometheus=https://ADDRESS")]
     [InlineData("doctor --clustermgr.url=http://ADDRESS --prometheus=http://ADDRESS --prometheus.ca-file=DIR/file")]

@@ -38,7 +38,7 @@ public sealed class LastHopTests
               receiver: chat
               group_by: [alertname]
               group_wait: 1s
-              routes: [{ matchers: ['severity=~"page|critical"'], {{route}} }]
+              routes: [{ matchers: [severity=critical], {{route}} }]
             time_intervals:
             - name: always
               time_intervals:
@@ -70,7 +70,7 @@ public sealed class LastHopTests
     public async Task TheTestPageFailsIfPrometheusHasNoAlertmanager()
     {
         await using var site = new Site();
-        var prometheus = await site.StartServerAsync($"rule_files: [{Site.CompactRules}]");
+        var prometheus = await site.StartServerAsync($"rule_files: [{Site.Rules}]");
 
         var result = await ExporterProcess.RunAsync(
             ["test-page", "--exporter=http://127.0.0.1:1", $"--prometheus={prometheus}"],
@@ -95,7 +95,6 @@ public sealed class LastHopTests
             "exporter.yaml",
             $$"""
             {{site.Keep(LocalCluster.Start()).Config}}
-            rules_file: {{Site.CompactRules}}
             alerting: { when: always, alertmanagers: [{ url: '{{alertmanager.Url}}' }] }
             """
         );

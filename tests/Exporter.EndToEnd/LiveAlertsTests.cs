@@ -8,7 +8,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task LostQuorumPagesOnceWithoutDependentAlertsAndResolves()
+    public async Task LostQuorumPagesOnceAndResolves()
     {
         AlertChain.Need();
 
@@ -16,7 +16,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
 
         incidents.AssertPagedOnceFor(incident, "quorum lost, 2 of 3 members are down");
         Assert.EndsWith(
-            "/runbooks.md?cluster=demo-2#clustermgroutage",
+            "/runbooks.md?cluster=demo-2#clustermgrquorumdown",
             await OpenAsync("runbook_url"),
             StringComparison.Ordinal
         );

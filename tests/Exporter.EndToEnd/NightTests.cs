@@ -47,12 +47,11 @@ public sealed class NightTests
                 Array.ForEach(followers, cluster.Kill);
                 return () => Array.ForEach(followers, cluster.Start);
             },
-            "Outage",
+            "QuorumDown",
             TimeSpan.FromSeconds(75),
             RestartedProgram.Exporter
         )
         {
-            Reminder = "QuorumLost",
             Lasts = TimeSpan.FromMinutes(7),
         },
         new(
@@ -70,14 +69,14 @@ public sealed class NightTests
                 cluster.Isolate(follower);
                 return () => cluster.Heal(follower);
             },
-            "Outage",
+            "MemberFault",
             TimeSpan.FromMinutes(4),
             RestartedProgram.Alertmanager
         ),
         new(
             "an IDC dies",
             cluster => KillHosts(cluster, cluster.GetBlobnodes("z1")),
-            "Outage",
+            "HostsDown",
             TimeSpan.FromMinutes(4),
             RestartedProgram.Exporter
         )
@@ -107,7 +106,7 @@ public sealed class NightTests
                 cluster.SetService("PROXY", online: false, "z0");
                 return () => cluster.SetService("PROXY", online: true, "z0");
             },
-            "Outage",
+            "SomeClientsFail",
             TimeSpan.FromMinutes(3.5),
             RestartedProgram.Alertmanager
         ),
@@ -118,7 +117,7 @@ public sealed class NightTests
                 cluster.SetFillRate(FillRate);
                 return () => cluster.SetFillRate(-FillRate);
             },
-            "Outage",
+            "OutOfSpace",
             TimeSpan.FromMinutes(5),
             RestartedProgram.Exporter
         ),
@@ -251,7 +250,7 @@ public sealed class NightTests
         {
             var heard = Received;
             var paged = heard.FindAll(notification => notification.Firing);
-            var expected = new[] { incident.Page, incident.Reminder }.OfType<string>();
+            string[] expected = incident.Page is null ? [] : [incident.Page];
 
             string[] faults =
             [
@@ -353,10 +352,6 @@ public sealed class NightTests
         RestartedProgram Restarted
     )
     {
-        /// <summary>An alert that the example routes to the pager four minutes later, in case Outage is
-        /// silenced.</summary>
-        public string? Reminder { get; init; }
-
         /// <summary>The minimum time before the fault is fixed.</summary>
         public TimeSpan Lasts { get; init; }
 

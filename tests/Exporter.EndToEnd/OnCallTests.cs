@@ -11,11 +11,7 @@ public sealed class OnCallTests
     {
         await using var cluster = LocalCluster.Start();
         var address = $"127.0.0.1:{await FreePorts.FindAsync(1)}";
-        await using var exporter = ProgramUnderTest.Start([
-            .. cluster.Flags,
-            $"--rules.file={Site.CompactRules}",
-            $"--web.listen-address={address}",
-        ]);
+        await using var exporter = ProgramUnderTest.Start([.. cluster.Flags, $"--web.listen-address={address}"]);
         using var http = new HttpClient { BaseAddress = new($"http://{address}") };
         SimulatorCommands.Execute(cluster.Simulated, "disk 5 broken");
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Replays the pages of the golden incidents to a real Alertmanager with the example's routes, ten times as
+/// <summary>Replays the pages of the golden incidents to a real Alertmanager with the README's route, ten times as
 /// fast as they happened. Each incident is a cluster of its own.</summary>
 public sealed partial class PagerSequenceTests
 {
@@ -28,7 +28,10 @@ public sealed partial class PagerSequenceTests
             .ToList();
         using var receiver = new WebhookReceiver();
         await using var alertmanager = await AlertmanagerProcess.StartAsync(
-            ShippedAlerts.Divide(ShippedAlerts.Alertmanager(receiver.Root), Speed, "group_wait", "group_interval"),
+            ShippedAlerts.Replace(
+                ShippedAlerts.ReadmeAlertmanager(receiver.Root),
+                ("group_interval: 90s", $"group_wait: {30 / Speed}s, group_interval: {90 / Speed}s", 1)
+            ),
             Ct
         );
         using var http = new HttpClient { BaseAddress = alertmanager.Url };
@@ -43,7 +46,7 @@ public sealed partial class PagerSequenceTests
                 TimeSpan.FromSeconds(Math.Max(0, ((double)batch.Key / Speed) - watch.Elapsed.TotalSeconds)),
                 Ct
             );
-            // A slow machine posts late. Alertmanager would then skip group_wait, and flush before it has inhibited.
+            // A slow machine posts late. Alertmanager would then skip group_wait.
             foreach (var post in batch.Where(post => (DateTimeOffset)post.Alert["endsAt"]! > DateTimeOffset.UtcNow))
             {
                 post.Alert["startsAt"] = DateTimeOffset.UtcNow;
@@ -54,7 +57,7 @@ public sealed partial class PagerSequenceTests
         }
 
         Assert.NotEmpty(expected);
-        var received = receiver.All.Where(sent => sent.Receiver == AlertChain.Pages).ToList();
+        var received = receiver.All.Where(sent => sent.Receiver == ShippedAlerts.Pager).ToList();
         Assert.Equal(
             expected.Select(sent => $"{sent.Key} {sent.row[1]}").Order(StringComparer.Ordinal),
             received.Select(sent => $"{sent.Cluster} {sent.Status}").Order(StringComparer.Ordinal)
@@ -88,7 +91,7 @@ public sealed partial class PagerSequenceTests
 
         JsonNode Create(string title, int? end)
         {
-            var labels = new JsonObject { ["alertname"] = AlertNames.Long(row[2]), ["severity"] = "page" };
+            var labels = new JsonObject { ["alertname"] = AlertNames.Long(row[2]), ["severity"] = "critical" };
             foreach (Match label in Label().Matches(row[3]))
             {
                 labels[label.Groups[1].Value] = label.Groups[2].Value;

@@ -8,7 +8,7 @@ public sealed class QuickStartTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task TheSidecarOfTheReadmePagesACriticalRouteAndDoctorWarnsWithoutItsProfile()
+    public async Task TheSidecarOfTheReadmePagesACriticalRoute()
     {
         AlertChain.Need();
         var readme = await File.ReadAllTextAsync($"{ProgramUnderTest.Repository}/README.md", Ct);
@@ -30,18 +30,12 @@ public sealed class QuickStartTests
             .Replace("alertmanager:9093", alertmanager.Url.Authority)
             .ToString();
         var file = $"--config.file={folder.Write("exporter.yaml", yaml)}";
-        var classic = $"--config.file={folder.Write("classic.yaml", Regex.Replace(yaml, "rules:.*", ""))}";
         await using var sidecar = await ExporterProcess.StartAsync([file, $"--storage.path={folder.Path}"], Ct);
 
         await using var test = ProgramUnderTest.Start(["test-page", file, $"--exporter={sidecar.Root}"]);
 
         Assert.True(await test.EndAsync(TimeSpan.FromMinutes(5), Ct) == 0, $"{test}");
         Assert.Equal("TestPage", Assert.Single(Assert.Single(receiver.All).Alerts).Name);
-        foreach (var config in (string[])[file, classic])
-        {
-            var (_, output, _) = await ExporterProcess.RunAsync(["doctor", config, $"--exporter={sidecar.Root}"], Ct);
-            Assert.Equal(config == classic, output.Contains("sends the classic alerts", StringComparison.Ordinal));
-        }
     }
 
     [Fact]

@@ -10,12 +10,12 @@ public sealed class RehearseScrapedTests
     {
         AlertChain.Need();
         await using var rehearsal = await ExporterProcess.StartAsync(
-            ["rehearse", "quorum-lost", "--cluster=prod-z0-rehearsal"],
+            ["rehearse", "quorum-lost", "--cluster=prod-z0-rehearsal", "--duration=150s"],
             Ct
         );
         await using var chain = await AlertChain.StartAsync([rehearsal.Metrics], Ct);
 
-        var page = await WaitForNotificationAsync(chain, rehearsal, notification => notification.Has("Outage"));
+        var page = await WaitForNotificationAsync(chain, rehearsal, notification => notification.Has("QuorumDown"));
 
         Assert.Equal(("pages", "prod-z0-rehearsal"), (page.Receiver, page.Cluster));
         Assert.All(page.Alerts, alert => Assert.Equal("true", alert.Labels["rehearsal"]));
@@ -32,7 +32,7 @@ public sealed class RehearseScrapedTests
         );
         // The rehearsal evaluates the rules on its own schedule, so it may print this after the page.
         Assert.Contains(
-            "  QuorumLost (page) should fire: prod-z0-rehearsal: Writes at risk: quorum lost, 2 of 3 members are down\n",
+            "  QuorumDown (critical) should fire: prod-z0-rehearsal: Writes at risk: quorum lost, 2 of 3 members are down\n",
             rehearsal.Child.Output,
             StringComparison.Ordinal
         );

@@ -31,12 +31,12 @@ public sealed class RehearseTests
         Assert.Equal(
             new Dictionary<string, string>
             {
-                ["alertname"] = "ClustermgrOutage",
+                ["alertname"] = "ClustermgrQuorumDown",
                 ["cluster"] = Name,
                 ["page"] = "quorum_down",
-                ["scope"] = "cluster",
+                ["cubefs_cluster"] = Name,
                 ["rehearsal"] = "true",
-                ["severity"] = "page",
+                ["severity"] = "critical",
             },
             alert.Labels
         );
@@ -50,25 +50,24 @@ public sealed class RehearseTests
             StringComparison.Ordinal
         );
         Assert.Equal(
-            $"http://{Environment.MachineName}:19998/runbooks.md?cluster={Name}#clustermgroutage",
+            $"http://{Environment.MachineName}:19998/runbooks.md?cluster={Name}#clustermgrquorumdown",
             alert.Annotations["runbook_url"]
         );
         Assert.Equal(0, await rehearsal.EndAsync(AlertChain.Patience, Ct));
         Assert.Equal("", rehearsal.Error);
         Assert.Contains(
-            "  ALERT       SEVERITY  FIRES ABOUT  REACHES ITS RECEIVER\n  QuorumLost  page      0:40",
+            "  ALERT       SEVERITY  FIRES ABOUT  REACHES ITS RECEIVER\n  QuorumDown  critical  0:50",
             rehearsal.Output,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("NoLeader", rehearsal.Output, StringComparison.Ordinal); // suppressed by QuorumLost
         Assert.Contains(
-            "what should have reached its receiver:\n  QuorumLost  page  sent at ",
+            "what should have reached its receiver:\n  QuorumDown  critical  sent at ",
             rehearsal.Output,
             StringComparison.Ordinal
         );
         var ended = await WaitForNotificationAsync(receiver, rehearsal, notification => !notification.Firing);
         Assert.Equal((page.GroupKey, "pages"), (ended.GroupKey, ended.Receiver));
-        Assert.DoesNotContain(receiver.All, notification => notification.Has("NoLeader"));
+        Assert.Equal([page, ended], receiver.All);
     }
 
     [Fact]
@@ -81,12 +80,12 @@ public sealed class RehearseTests
             .. CommandArguments,
             $"--alertmanager.url={alertmanager.Url}",
         ]);
-        await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Has("Outage"));
+        await WaitForNotificationAsync(receiver, rehearsal, notification => notification.Has("QuorumDown"));
 
         rehearsal.Signal(PosixSignal.SIGINT);
 
         Assert.Equal(0, await rehearsal.EndAsync(ExporterProcess.Patience, Ct));
-        Assert.Contains("  QuorumLost ends\n", rehearsal.Output, StringComparison.Ordinal);
+        Assert.Contains("  QuorumDown ends\n", rehearsal.Output, StringComparison.Ordinal);
         Assert.Contains("All alerts are resolved.", rehearsal.Output, StringComparison.Ordinal);
         using var http = new HttpClient { BaseAddress = alertmanager.Url };
         await Eventually.HoldsAsync(
@@ -115,7 +114,7 @@ public sealed class RehearseTests
                     {
                         ["alertname"] = "ClustermgrDiskBroken",
                         ["cluster"] = Name,
-                        ["severity"] = "page",
+                        ["severity"] = "critical",
                     },
                 },
             }

@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The compact rules on each kind of rule engine. They use the versions on PATH.</summary>
+/// <summary>The shipped rules on each kind of rule engine. They use the versions on PATH.</summary>
 public abstract class RuleEngineTests(string engine, bool hasExternalCluster)
 {
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
@@ -121,7 +121,7 @@ public abstract class RuleEngineTests(string engine, bool hasExternalCluster)
             return ([$"--prometheus={store}", $"--rule-engine={vmalert}"], null);
         }
         var server = await site.StartServerAsync(
-            $"{Label("server")}rule_files: [{Site.CompactRules}]\n{DoctorTests.Attach(alertmanager)}"
+            $"{Label("server")}rule_files: [{Site.Rules}]\n{DoctorTests.Attach(alertmanager)}"
                 + (engine == "agents" ? "" : scrape)
         );
         if (engine != "agents")

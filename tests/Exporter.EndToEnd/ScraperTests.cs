@@ -4,7 +4,7 @@ using WireMock.Server;
 
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>The compact rules and doctor in a real Prometheus, whose samples come from scrapers that are not plain.
+/// <summary>The shipped rules and doctor in a real Prometheus, whose samples come from scrapers that are not plain.
 /// </summary>
 public sealed class ScraperTests
 {
@@ -84,7 +84,7 @@ public sealed class ScraperTests
     private static async Task<PrometheusProcess> StartAsync(string targets)
     {
         using var folder = new TempFolder();
-        var rules = ShippedAlerts.Divide(await File.ReadAllTextAsync(Site.CompactRules, Ct), 60, "for", "interval");
+        var rules = ShippedAlerts.Divide(ShippedAlerts.Rules, 60, "for", "interval");
         var file = folder.Write("rules.yaml", rules);
         return await PrometheusProcess.StartAsync(
             _ =>

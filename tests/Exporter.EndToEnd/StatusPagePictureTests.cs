@@ -36,7 +36,6 @@ public sealed class StatusPagePictureTests(Chromium chromium)
             [
                 "demo",
                 "--seed=7",
-                "--rules.profile=compact",
                 "--scenario=healthy",
                 "--scenario=repair-off",
                 "--scenario=switch-ineffective",

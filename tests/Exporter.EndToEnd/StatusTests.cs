@@ -119,7 +119,7 @@ public sealed class StatusTests
         using var folder = new TempFolder();
         folder.Write(
             "rules.yaml",
-            "groups: [{ name: own, rules: [{ alert: ClustermgrNoLeader, expr: clustermgr_up, "
+            "groups: [{ name: own, rules: [{ alert: ClustermgrQuorumDown, expr: clustermgr_up, "
                 + "labels: { severity: p1 } }] }]"
         );
         var file = folder.Write("exporter.yaml", $"{cluster.Config}rules_file: rules.yaml\npage_severities: [p1]");

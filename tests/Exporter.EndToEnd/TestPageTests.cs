@@ -18,8 +18,8 @@ public sealed class TestPageTests
     [InlineData("silence", "silences failed", "silences")]
     [InlineData("inhibit", "inhibitions failed", "")]
     [InlineData("label-limit", "notification ok", "label-limit")]
-    // The classic rules have a Watchdog, which uses the same webhook.
-    [InlineData("classic", "notification warning", "")]
+    // The Watchdog uses the same webhook.
+    [InlineData("watchdog", "notification warning", "")]
     public async Task TheTestPageOrDoctorNamesTheBrokenLink(string fault, string hop, string links)
     {
         AlertChain.Need();
@@ -40,13 +40,13 @@ public sealed class TestPageTests
                 ? ["alert", "add", "alertname=Maintenance"]
                 : ["silence", "add", "-a", "test", "-c", "test", If("silence", "page=~.+", "team=other")];
         await ExternalTool.RunAsync("amtool", [.. added, $"--alertmanager.url={alertmanager.Url}"], null, Ct);
+        var rules =
+            fault == "watchdog"
+                ? site.Folder.Write("rules.yaml", await ShippedAlerts.PrintRulesAsync("--watchdog"))
+                : Site.Rules;
         var prometheus = await site.StartServerAsync(
             $$"""
-            rule_files: [{{Site.CompactRules.Replace(
-                "-compact",
-                If("classic", "", "-compact"),
-                StringComparison.Ordinal
-            )}}]
+            rule_files: [{{rules}}]
             alerting:
               alertmanagers: [{ static_configs: [{ targets: ['{{alertmanager.Url.Authority}}'] }] }]
               alert_relabel_configs: [{{If(

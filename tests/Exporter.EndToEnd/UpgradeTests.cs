@@ -1,36 +1,61 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Sites that an earlier init has set up follow the manual and the runbooks. Only paths and addresses are
-/// replaced.</summary>
+/// <summary>Sites of 1.12.0 upgrade the exporter, and then follow the manual and the runbooks. Only paths and addresses
+/// are replaced.</summary>
 [Trait(Tier.Name, Tier.Sweeps)]
 public sealed class UpgradeTests
 {
-    private static readonly string[] Versions = ["1.5.0", "1.6.0", "1.7.0"];
+    private const string Confirmation = "--severity=page=critical";
 
     private static readonly string[] Documents = ["upgrading.md", "runbooks.md", "zh/runbooks.md", "alerting.md"];
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public Task ALostQuorumReachesTheCriticalRouteAfterTheDocumentedUpgrade() =>
-        Task.WhenAll(Versions.Select(UpgradeAsync));
+    public Task LostQuorumAndBrokenDiskStillPageWithTheOldRulesAndDoctorGivesTheStep() =>
+        Task.WhenAll(
+            KeepRulesAsync("classic", "page", "QuorumLost", "route severity=\"critical\" to your pager, then follow"),
+            KeepRulesAsync("compact", "critical", "QuorumDown", "clustermgr-exporter rules --config.file=")
+        );
 
-    private static async Task UpgradeAsync(string version)
+    [Fact]
+    public Task ALostQuorumReachesTheCriticalRouteAfterTheDocumentedUpgrade() =>
+        Task.WhenAll(ReplaceRulesAsync("classic"), ReplaceRulesAsync("compact"));
+
+    internal static string GetOldRules(string profile) =>
+        AlertFiles.InRepository($"tests/Exporter.Tests/Released/1.12.0/{profile}/clustermgr.rules.yaml");
+
+    /// <param name="severity">The only severity that the site routes to its pager.</param>
+    private static async Task KeepRulesAsync(string profile, string severity, string quorumAlert, string step)
     {
         AlertChain.Need();
         await using var site = new Site();
-        var cluster = site.Keep(LocalCluster.Start());
-        var init = $"tests/Exporter.Tests/Released/{version}/init";
-        var oldRules = Read($"{init}/clustermgr.rules.yaml");
-        site.Folder.Write("clustermgr.rules.yaml", oldRules);
-        var members = new Queue<string>(cluster.Members);
-        var config = site.Folder.Write(
-            "exporter.yaml",
-            Regex.Replace(Read($"{init}/exporter.yaml"), @"10\.0\.0\.\d:9998", _ => members.Dequeue())
-        );
+        var clusters = site.Keep(new NamedClusters("quorum", "disk"));
+        var flags = await StartAsync(site, WriteConfig(site, clusters, profile), GetOldRules(profile), severity);
+
+        await DoctorTests.AssertFailsAsync("rules", flags);
+        var checks = JsonNode.Parse((await ExporterProcess.RunAsync(["doctor", "-o", "json", .. flags], Ct)).Output)!;
+        var rules = checks["checks"]!.AsArray().Single(check => $"{check!["link"]}" == "rules");
+        Assert.Contains(step, $"{rules!["fix"]}", StringComparison.Ordinal);
+
+        SimulatorCommands.Execute(clusters["quorum"].Simulated, "kill 2 3");
+        SimulatorCommands.Execute(clusters["disk"].Simulated, "disk 5 broken");
+
+        await site.WaitForPageAsync(quorumAlert, "quorum");
+        await site.WaitForPageAsync("DiskBroken", "disk");
+    }
+
+    private static async Task ReplaceRulesAsync(string profile)
+    {
+        AlertChain.Need();
+        await using var site = new Site();
+        var clusters = site.Keep(new NamedClusters("prod"));
+        var config = WriteConfig(site, clusters, profile);
+        var oldRules = await File.ReadAllTextAsync(GetOldRules(profile), Ct);
         var loaded = $"{site.CreateDirectory()}/clustermgr.rules.yaml";
 
-        foreach (var command in Documents.SelectMany(FindCommands).Distinct())
+        // The confirmed command runs last, so that its file is the one that Prometheus loads.
+        foreach (var command in Documents.SelectMany(FindCommands).Distinct().OrderBy(IsConfirmed))
         {
             await File.WriteAllTextAsync(loaded, oldRules, Ct);
             var line = Regex.Replace(
@@ -39,47 +64,45 @@ public sealed class UpgradeTests
                 $"--output={loaded}"
             );
             var result = await ExporterProcess.RunAsync(line.Split(' '), Ct);
-            Assert.True(result.Exit == 0, $"{command}: {result.Error}");
-            Assert.Equal(await File.ReadAllTextAsync(Site.CompactRules, Ct), await File.ReadAllTextAsync(loaded, Ct));
+            var isRefused = profile == "classic" && !IsConfirmed(command);
+            Assert.True(result.Exit == (isRefused ? 2 : 0), $"{command}: {result.Error}");
+            Assert.Equal(isRefused ? oldRules : ShippedAlerts.Rules, await File.ReadAllTextAsync(loaded, Ct));
         }
+        await DoctorTests.AssertFailsAsync("", await StartAsync(site, config, loaded, "critical"));
 
+        SimulatorCommands.Execute(clusters["prod"].Simulated, "kill 2 3");
+
+        await site.WaitForPageAsync("QuorumDown", "prod");
+    }
+
+    private static bool IsConfirmed(string command) => command.Contains(Confirmation, StringComparison.Ordinal);
+
+    /// <summary>In 1.12.0, a configuration without a profile selected the classic rules.</summary>
+    private static string WriteConfig(Site site, NamedClusters clusters, string profile) =>
+        site.Folder.Write("exporter.yaml", clusters.Yaml + (profile == "compact" ? "rules: { profile: compact }" : ""));
+
+    /// <returns>The flags of doctor.</returns>
+    private static async Task<string[]> StartAsync(Site site, string config, string rules, string severity)
+    {
         var exporter = site.Keep(await ExporterProcess.StartAsync([$"--config.file={config}"], Ct));
-        var routes = $$"""
-            {{Regex.Match(Read("README.md"), "(?m)^route:[^`]+").Value}}
-            receivers:
-            - { name: tickets, webhook_configs: [{ url: '{{site.Receiver.Root}}tickets' }] }
-            - { name: pager, webhook_configs: [{ url: '{{site.Receiver.Root}}pager' }] }
-            """;
+        var routes = ShippedAlerts.Replace(
+            ShippedAlerts.ReadmeAlertmanager(site.Receiver.Root),
+            ("severity=critical", $"severity={severity}", 1)
+        );
         var alertmanager = site.Keep(await AlertmanagerProcess.StartAsync(routes, Ct));
         var prometheus = await site.StartServerAsync(
-            $"rule_files: [{loaded}]\n{DoctorTests.Attach(alertmanager)}{Site.Scrape("", exporter)}"
+            $"rule_files: [{rules}]\n{DoctorTests.Attach(alertmanager)}{Site.Scrape("", exporter)}"
         );
-        await DoctorTests.AssertFailsAsync(
-            "",
-            [$"--config.file={config}", $"--exporter={exporter.Root}", $"--prometheus={prometheus}"]
-        );
-
-        SimulatorCommands.Execute(cluster.Simulated, "kill 2 3");
-
-        var page = await Eventually.FindAsync(
-            TimeSpan.FromMinutes(5),
-            $"the site of {version} is paged",
-            _ => Task.FromResult(site.Receiver.All.FirstOrDefault(sent => sent.Has("QuorumDown"))),
-            () => site,
-            Ct
-        );
-        Assert.Equal("pager", page.Receiver);
+        return [$"--config.file={config}", $"--exporter={exporter.Root}", $"--prometheus={prometheus}"];
     }
 
     private static IEnumerable<string> FindCommands(string document)
     {
         var found = Regex.Matches(
-            Read($"docs/{document}"),
+            AlertFiles.Text($"docs/{document}"),
             @"clustermgr-exporter (rules [^`\n]*clustermgr\.rules\.yaml)"
         );
         Assert.NotEmpty(found);
         return found.Select(command => command.Groups[1].Value);
     }
-
-    private static string Read(string path) => File.ReadAllText($"{ProgramUnderTest.Repository}/{path}");
 }

@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.EndToEnd.Support;
 
 /// <summary>The alerting pipeline behind an exporter: Prometheus with the shipped rules, Alertmanager with the shipped
-/// routes and inhibitions, and a webhook receiver.</summary>
+/// routes, and a webhook receiver.</summary>
 internal sealed class AlertChain : IAsyncDisposable
 {
     public const string Pages = "pages";
@@ -69,7 +69,7 @@ internal sealed class AlertChain : IAsyncDisposable
     }
 
     /// <summary>Waits until a PromQL query returns at least one series.</summary>
-    public Task WaitForSeriesAsync(string expression, CancellationToken ct) =>
+    private Task WaitForSeriesAsync(string expression, CancellationToken ct) =>
         Eventually.HoldsAsync(
             Patience,
             expression,
@@ -83,8 +83,8 @@ internal sealed class AlertChain : IAsyncDisposable
     /// member.</summary>
     public Task WaitUntilHealthyAsync(int clusters, CancellationToken ct) =>
         WaitForSeriesAsync(
-            $"count(cluster:clustermgr_leader_answers:bool == 1 and on (cluster) clustermgr_cluster_quorum_margin == 1) "
-                + $"== {clusters}",
+            "count(max by (cluster) (clustermgr_raft_state{state=\"leader\"}) == 1 "
+                + $"and on (cluster) clustermgr_cluster_quorum_margin == 1) == {clusters}",
             ct
         );
 

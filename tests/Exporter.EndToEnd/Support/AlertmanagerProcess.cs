@@ -3,8 +3,6 @@ namespace ClustermgrExporter.EndToEnd.Support;
 /// <summary>A real Alertmanager process, not clustered, with its own data directory and port.</summary>
 internal sealed partial class AlertmanagerProcess : IAsyncDisposable
 {
-    private const string StartDelay = "--dispatch.start-delay";
-
     public const string Program = "prometheus-alertmanager";
 
     private readonly TempFolder _folder;
@@ -67,9 +65,6 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
                 $"--web.config.file={Path.Combine(folder.Path, "web.yml")}",
                 $"--web.listen-address=127.0.0.1:{port}",
                 "--cluster.listen-address=",
-                .. Directory.Exists(Path.Combine(folder.Path, "data")) && await HasStartDelayAsync(ct)
-                    ? [$"{StartDelay}=80s"]
-                    : Array.Empty<string>(),
             ]
         );
         try
@@ -131,11 +126,4 @@ internal sealed partial class AlertmanagerProcess : IAsyncDisposable
 
     [GeneratedRegex(@"msg=""Listening on"" address=(\S+)")]
     private static partial Regex Listening();
-
-    /// <summary>Whether this version can wait for all alerts after a restart, as inhibitions need.</summary>
-    public static async Task<bool> HasStartDelayAsync(CancellationToken ct) =>
-        (await ExternalTool.RunAsync(Program, ["--help"], null, ct)).Output.Contains(
-            StartDelay,
-            StringComparison.Ordinal
-        );
 }

@@ -38,7 +38,7 @@ public sealed class LiveIncidents : IAsyncLifetime
         _demo = await ExporterProcess.StartAsync(["demo", "--clusters=5"], ct);
         await _demo.ReadyAsync(ct);
         _keyboard = new Keyboard(_demo.Child);
-        _chain = await AlertChain.StartAsync([_demo.Metrics], ct);
+        _chain = await AlertChain.StartAsync([_demo.Metrics], ct, await ShippedAlerts.PrintRulesAsync("--watchdog"));
         await Chain.WaitUntilHealthyAsync(5, ct);
 
         Killed = await LeaderAsync(Failover, ct);
@@ -54,11 +54,11 @@ public sealed class LiveIncidents : IAsyncLifetime
             ],
             ct
         );
-        // Keep the quorum lost long enough for NoLeader to become due, to test that QuorumLost suppresses it.
+        // Keep the quorum lost beyond the delay no_leader, which must not cause a second page.
         QuorumLost = PlayAsync(
             "demo-2",
             followers.Select(member => $"start {member}"),
-            stop => Chain.FiresForAsync("QuorumLost", "demo-2", TimeSpan.FromMinutes(1), stop)
+            stop => Chain.FiresForAsync("QuorumDown", "demo-2", TimeSpan.FromMinutes(1), stop)
         );
         NoLeader = PlayAsync("demo-3", Members.Select(member => $"heal {member}"), _ => Task.CompletedTask);
         Blind = PlayAsync("demo-4", Members.Select(member => $"start {member}"), _ => Task.CompletedTask);
@@ -84,16 +84,16 @@ public sealed class LiveIncidents : IAsyncLifetime
     internal async Task AllEndedAsync() =>
         await ((Task)Task.WhenAll(QuorumLost, NoLeader, Blind)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <summary>Asserts that the pager got exactly one Outage with this cause in its title, and its
+    /// <summary>Asserts that the pager got exactly one QuorumDown with this cause in its title, and its
     /// resolution.</summary>
     internal void AssertPagedOnceFor(LiveIncident incident, string cause)
     {
         Assert.Equal([incident.Page, incident.Resolved], Chain.Receiver.Of(AlertChain.Pages, incident.Cluster));
         Assert.Equal(incident.Page.GroupKey, incident.Resolved.GroupKey);
         var alert = Assert.Single(incident.Page.Alerts);
-        Assert.Equal("Outage", alert.Name);
+        Assert.Equal("QuorumDown", alert.Name);
         Assert.Contains(cause, alert.Annotations["summary"], StringComparison.Ordinal);
-        // The incident is too short for any ticket-severity alert to be notified.
+        // The incident is too short for any ticket to be notified.
         Assert.DoesNotContain(
             Chain.Receiver.All,
             notification => notification.Receiver == AlertChain.Tickets && notification.Cluster == incident.Cluster

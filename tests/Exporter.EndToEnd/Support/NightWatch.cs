@@ -78,7 +78,7 @@ internal sealed class NightWatch : IAsyncDisposable
         }
         if (Chain is not null)
         {
-            await Chain.WaitForSeriesAsync("cluster:clustermgr_leader_answers:bool == 1", ct);
+            await Chain.WaitUntilHealthyAsync(1, ct);
         }
     }
 
@@ -88,11 +88,6 @@ internal sealed class NightWatch : IAsyncDisposable
         {
             case RestartedProgram.Prometheus when Chain is not null:
                 await Chain.Prometheus.RestartAsync(ct);
-                break;
-            case RestartedProgram.Alertmanager when !await AlertmanagerProcess.HasStartDelayAsync(ct):
-                TestContext.Current.SendDiagnosticMessage(
-                    "Alertmanager is not restarted: that needs version 0.30 or later"
-                );
                 break;
             case RestartedProgram.Alertmanager:
                 await Alertmanager.RestartAsync(ct);

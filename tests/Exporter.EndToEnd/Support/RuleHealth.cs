@@ -8,7 +8,8 @@ internal static class RuleHealth
     {
         var groups = (await chain.Prometheus.GetAsync("/api/v1/rules", ct))["data"]!["groups"]!.AsArray();
         var rules = groups.SelectMany(group => group!["rules"]!.AsArray()).ToList();
-        Assert.True(rules.Count > 40, $"only {rules.Count} rules");
+        var shipped = Regex.Count(ShippedAlerts.Rules, "(?m)^ +- (alert|record): ");
+        Assert.True(rules.Count >= shipped, $"only {rules.Count} of {shipped} rules");
         Assert.All(
             rules,
             rule =>

@@ -3,6 +3,9 @@ namespace ClustermgrExporter.EndToEnd.Support;
 /// <summary>Provides the shipped files in alerts/, adapted to the addresses and paths of a test.</summary>
 internal static partial class ShippedAlerts
 {
+    /// <summary>The receiver of pages in the README's route.</summary>
+    public const string Pager = "pager";
+
     private const string RulesFile = "clustermgr.rules.yaml";
 
     public static string Rules => Read(RulesFile);
@@ -26,8 +29,22 @@ internal static partial class ShippedAlerts
     public static string Alertmanager(Uri receiver) =>
         Replace(Read("alertmanager.example.yaml"), ("- url: http://127.0.0.1:5001/", $"- url: {receiver}", 4));
 
-    /// <summary>Returns the shipped rules with `for` and `keep_firing_for` divided by 20.</summary>
-    public static string RulesWithShortDelays() => Divide(Rules, 20, "for", "keep_firing_for");
+    /// <summary>Returns an Alertmanager configuration with the README's route, and a webhook for each receiver.</summary>
+    public static string ReadmeAlertmanager(Uri receiver) =>
+        $$"""
+            {{Regex.Match(AlertFiles.Text("README.md"), "(?m)^route:[^`]+").Value}}
+            receivers:
+            - { name: tickets, webhook_configs: [{ url: '{{receiver}}tickets' }] }
+            - { name: {{Pager}}, webhook_configs: [{ url: '{{receiver}}{{Pager}}' }] }
+            """;
+
+    /// <summary>Returns the output of the command `rules`.</summary>
+    public static async Task<string> PrintRulesAsync(params string[] flags)
+    {
+        var result = await ExporterProcess.RunAsync(["rules", .. flags], TestContext.Current.CancellationToken);
+        Assert.True(result.Exit == 0, result.Error);
+        return result.Output;
+    }
 
     /// <summary>Returns the Alertmanager configuration with group_wait and group_interval divided by 20.</summary>
     public static string ShortenRouteDelays(string alertmanager) =>
@@ -48,7 +65,8 @@ internal static partial class ShippedAlerts
         );
     }
 
-    private static string Replace(string text, params IEnumerable<(string What, string By, int Times)> replacements)
+    /// <summary>Fails unless each text occurs as often as expected.</summary>
+    public static string Replace(string text, params IEnumerable<(string What, string By, int Times)> replacements)
     {
         foreach (var (what, by, times) in replacements)
         {

@@ -6,7 +6,7 @@ internal sealed class Site : IAsyncDisposable
     private readonly Stack<IAsyncDisposable> _started = [];
     private readonly HttpClient _http = new();
 
-    public static string CompactRules => $"{ProgramUnderTest.Repository}/alerts/clustermgr-compact.rules.yaml";
+    public static string Rules => $"{ProgramUnderTest.Repository}/alerts/clustermgr.rules.yaml";
 
     public TempFolder Folder { get; } = new();
 
@@ -40,6 +40,16 @@ internal sealed class Site : IAsyncDisposable
                 Ct,
                 web
             )
+        );
+
+    /// <summary>Waits until the receiver "pager" is notified that the alert fires for the cluster.</summary>
+    public Task<Notification> WaitForPageAsync(string alert, string cluster) =>
+        Eventually.FindAsync(
+            AlertChain.Patience,
+            $"{alert} of {cluster} reaches the pager",
+            _ => Task.FromResult(Receiver.Of(ShippedAlerts.Pager, cluster).FirstOrDefault(sent => sent.Has(alert))),
+            () => this,
+            Ct
         );
 
     public Task<(Uri Url, ChildProcess Child)> StartPrometheusAsync(string config, params string[] flags) =>
@@ -114,7 +124,7 @@ internal sealed class Site : IAsyncDisposable
             "-httpListenAddr",
             "health",
             [
-                $"-rule={CompactRules}",
+                $"-rule={Rules}",
                 $"-datasource.url={url}",
                 $"-remoteWrite.url={url}",
                 $"-notifier.url=http://{alertmanager.Authority}",
