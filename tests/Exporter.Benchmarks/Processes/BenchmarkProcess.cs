@@ -21,6 +21,7 @@ internal sealed class BenchmarkProcess : IAsyncDisposable
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            Environment = { ["CLUSTERMGR_EXPORTER_STORAGE_PATH"] = "none" },
         };
         var process = new Process { StartInfo = info };
         DataReceivedEventHandler take = (_, line) =>

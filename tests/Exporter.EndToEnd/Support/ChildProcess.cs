@@ -46,6 +46,7 @@ internal sealed class ChildProcess : IAsyncDisposable
         {
             start.Environment.Remove(name);
         }
+        start.Environment["CLUSTERMGR_EXPORTER_STORAGE_PATH"] = "none"; // never the state of this machine's service
         foreach (var (name, value) in environment ?? [])
         {
             start.Environment[name] = value;

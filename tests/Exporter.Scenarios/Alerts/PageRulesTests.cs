@@ -36,6 +36,18 @@ public sealed class PageRulesTests
         Assert.Equal(summary, input.GetSentPages(Matrix.Rules.Where(rule => rule.IsAlert))[0].FirstTitle);
     }
 
+    [Theory, InlineData(""), InlineData("clash=0:00-9:00")]
+    public void APageNamesTheClusterOfTheExporterAndOutlivesIt(string settings)
+    {
+        var page = Assert.Single(
+            Play(8, "1:00 kill 2 3; 3:00 gone", settings).GetSentPages(Matrix.Rules),
+            sent => sent.Alert == "QuorumDown"
+        );
+
+        Assert.StartsWith("prod: ", page.FirstTitle, StringComparison.Ordinal);
+        Assert.Null(page.To);
+    }
+
     /// <param name="until">The minute by which the page must have resolved.</param>
     [Theory]
     [InlineData("", "", 8)]

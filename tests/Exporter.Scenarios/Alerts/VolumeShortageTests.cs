@@ -9,10 +9,13 @@ public sealed class VolumeShortageTests
         Traffic = "0:00 traffic 10",
         AddDisks = "In z0, add disks to the full hosts, or add a blobnode.";
 
+    /// <summary>The members do not count the space again, so clients go on writing to a full IDC.</summary>
+    private const string StillWrite = "access refresh=1000000";
+
     [Theory]
     [InlineData($"{Full}; {Traffic}; 2:00 failures 100", "access", "No client can write")]
     [InlineData(Full, "", "Writes at risk")]
-    [InlineData($"{Full}; {Traffic}", "access", "Writes at risk")]
+    [InlineData($"{Full}; {Traffic}", StillWrite, "Writes at risk")]
     [InlineData("0:00 use hosts 2 1", "", "No client can write")]
     public void OutOfSpaceNamesTheIdcThatLacksHostsWithFreeChunks(string steps, string settings, string impact)
     {
@@ -107,7 +110,7 @@ public sealed class VolumeShortageTests
     [InlineData($"{Maintenance}; {Traffic}; 5:00 failures 100", "access", PageKind.HostsDown, "6:10")]
     [InlineData($"{Maintenance}; {Traffic}; 0:00 access shared on", "access", PageKind.HostsDown, "3:30")]
     [InlineData($"{NoneIdle}; {Traffic}", "access", PageKind.OutOfSpace, "7:20")]
-    [InlineData($"{Full}; {Traffic}; 1:00 host 6 off", "access", PageKind.HostsDown, "7:20")]
+    [InlineData($"{Full}; {Traffic}; 1:00 host 6 off", StillWrite, PageKind.HostsDown, "7:20")]
     // The exporter restarts, and then counts no write that succeeds.
     [InlineData(
         $"{Maintenance}; {Traffic}; 5:00 exporters resume; 5:00 traffic 0",

@@ -53,6 +53,42 @@ public sealed class ValidConfigTests(ConfigFolder folder) : IClassFixture<Config
         Assert.All(config.Clusters, cluster => Assert.Null(cluster.Tls));
     }
 
+    [Fact]
+    public void AnchorsAliasesAndMergeKeysStandForTheirValues()
+    {
+        var config = Valid(
+            """
+            task_interval: &often 20s
+            disk_interval: *often
+            clusters:
+            - &first { name: a, members: [http://h:9998], tasks: { balance: disabled } }
+            - { <<: *first, name: b, members: [http://i:9998] }
+            """
+        );
+
+        Assert.Equal(TimeSpan.FromSeconds(20), config.DiskInterval);
+        Assert.Equal(
+            ["a h:9998", "b i:9998"],
+            config.Clusters.Select(cluster => $"{cluster.Name} {cluster.Members[0].Name}")
+        );
+        Assert.Equal([new("balance", false)], config.Clusters[1].Tasks);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("when: unscraped", false)]
+    [InlineData("unscraped_after: 5m", false)]
+    [InlineData("unscraped_after: 5m, when: always", true)]
+    public void AlertsAreAlwaysSentUnlessTheSiteAsksForAFallback(string settings, bool isAlways) =>
+        Assert.Equal(
+            isAlways,
+            folder
+                .Parse(
+                    $"clusters: [{{ name: a, beside: http://h:9998 }}]\nalerting: {{ alertmanagers: [{{ url: http://am }}], {settings} }}"
+                )
+                .Alerting!.SendAlways
+        );
+
     [Theory]
     [InlineData("http://10.0.0.1:9998", "10.0.0.1:9998")]
     [InlineData("http://127.0.0.1:9998", "MACHINE:9998")]

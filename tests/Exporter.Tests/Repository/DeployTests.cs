@@ -21,8 +21,22 @@ public sealed partial class DeployTests
         );
         Assert.Contains($"state:{State}", compose.Words("volumes"));
         Assert.Equal(State, compose.Map("environment").Text("CLUSTERMGR_EXPORTER_STORAGE_PATH"));
-        Assert.Matches($"docker run[^`]*:{State} [^`]*--storage.path={State} ", AlertFiles.Text("docs/deploy.md"));
+        Assert.Matches($"docker run[^`]*:{State} ", AlertFiles.Text("docs/deploy.md"));
+        Assert.Contains(
+            $"\nVOLUME {StoragePathCheck.Default}\n",
+            AlertFiles.Text("Dockerfile"),
+            StringComparison.Ordinal
+        );
     }
+
+    [Fact]
+    public void NoExampleOfTheChartChangesOrDelaysAnAlert() =>
+        Assert.All(
+            Directory.GetFiles(
+                Path.Combine(GoldenFile.GetRepositoryRoot(), "deploy/helm/clustermgr-exporter/examples")
+            ),
+            example => Assert.DoesNotMatch(@"\b(set|drop|paging):", File.ReadAllText(example))
+        );
 
     /// <summary>The API server adds both fields, and Argo CD stays out of sync if the manifest lacks them.</summary>
     [Theory]

@@ -14,6 +14,17 @@ public sealed partial class DashboardsCommandTests
     public void DashboardsCommandPrintsTheShippedFileWithoutFlags(string name) =>
         Assert.Equal(Shipped(name), Print("dashboards", name));
 
+    [Theory, InlineData("fleet"), InlineData("cluster"), InlineData("exporter")]
+    public void ADashboardStartsWithGrafanasDefaultDataSource(string name)
+    {
+        var variables = JsonNode.Parse(CommandOutput.Run("dashboards", name).Output)!["templating"]!["list"]!.AsArray();
+
+        Assert.Equal(
+            "default",
+            (string?)variables.Single(variable => (string?)variable!["type"] == "datasource")!["current"]!["value"]
+        );
+    }
+
     [Fact]
     public void OutputFlagWritesAllDashboardsToADirectory()
     {

@@ -115,17 +115,22 @@ public sealed class RulesCommandTests
         Assert.Equal((Mode, Print()), (File.GetUnixFileMode(file), mounted.ReadToEnd()));
     }
 
-    [Fact]
+    [Theory]
+    [InlineData("rules", "rules.yaml", true)]
+    [InlineData("dashboards", "cluster.json", true)]
+    [InlineData("dashboards", "cluster.json", false)]
     [System.Runtime.Versioning.SupportedOSPlatform("linux")]
-    public async Task AReadOnlyOutputFileIsReplaced()
+    public async Task AnOutputFileIsReplacedUnlessItIsReadOnly(string command, string name, bool isReadOnly)
     {
         using var folder = new TempFolder();
-        var file = folder.Write("rules.yaml", "");
-        File.SetUnixFileMode(file, UnixFileMode.UserRead);
+        var file = folder.Write(name, "");
+        File.SetUnixFileMode(file, isReadOnly ? UnixFileMode.UserRead : UnixFileMode.UserRead | UnixFileMode.UserWrite);
 
-        var exit = await Unprivileged.RunAsync(() => CommandOutput.Run("rules", $"--output={file}").Exit);
+        var exit = await Unprivileged.RunAsync(() =>
+            CommandOutput.Run(command, $"--output={(command == "rules" ? file : folder.Path)}").Exit
+        );
 
-        Assert.Equal((0, Print()), (exit, await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken)));
+        Assert.Equal((isReadOnly ? 1 : 0, isReadOnly), (exit, new FileInfo(file).Length == 0));
     }
 
     [Theory]

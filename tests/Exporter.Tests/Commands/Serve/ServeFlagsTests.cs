@@ -50,6 +50,17 @@ public sealed class ServeFlagsTests
         Assert.Equal(isAccepted, result.Errors.Count == 0);
     }
 
+    [Theory]
+    [InlineData("--config.file=a", true, "/var/lib/clustermgr-exporter")]
+    [InlineData("--config.file=a --storage.path=none", true, null)]
+    [InlineData("--log.level=info", false, null)]
+    public void OnlyAnExporterOfRealClustersHasADefaultStorage(string flags, bool isReal, string? path)
+    {
+        var server = Read(flags.Split(' '), isReal, []).Options!.Server;
+
+        Assert.Equal((null, path), (server.StoragePath, server.DefaultStoragePath));
+    }
+
     [Fact]
     public void ServeFlagsHaveTheDocumentedDefaults()
     {

@@ -1,0 +1,65 @@
+using ClustermgrExporter.Hosting;
+using ClustermgrExporter.Storage;
+using Serilog.Core;
+
+namespace ClustermgrExporter.Tests.Storage;
+
+/// <summary>The directory that an exporter uses if nobody names one.</summary>
+public sealed class DefaultStorageTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task OnlyTheFirstExporterUsesTheDefaultDirectory()
+    {
+        var first = await StartAsync(_folder.Path);
+        await using var second = await StartAsync(_folder.Path);
+        Assert.Equal((_folder.Path, null), (await FindStorageAsync(first), await FindStorageAsync(second)));
+
+        await first.DisposeAsync();
+
+        await using var third = await StartAsync(_folder.Path);
+        Assert.Equal((null, _folder.Path), (await FindStorageAsync(second), await FindStorageAsync(third)));
+    }
+
+    [Fact]
+    public async Task AMissingDirectoryIsNotCreated()
+    {
+        await using var running = await StartAsync(Path.Combine(_folder.Path, "state"));
+
+        Assert.Null(await FindStorageAsync(running));
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
+    }
+
+    [Fact]
+    public void RootLeavesTheDirectoryOfAStoppedServiceAlone()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a directory to another user");
+        using (var chown = System.Diagnostics.Process.Start("chown", ["1654", _folder.Path]))
+        {
+            chown.WaitForExit();
+        }
+
+        using var claimed = StorageDirectory.Claim(_folder.Path, Logger.None);
+
+        Assert.Null(claimed);
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
+    }
+
+    private static async Task<string?> FindStorageAsync(RunningExporter running)
+    {
+        using var client = new ExporterClient(new(running.Url, null), TimeSpan.FromSeconds(60));
+        return (await client.GetExporterAsync(TestContext.Current.CancellationToken)).StoragePath;
+    }
+
+    private static Task<RunningExporter> StartAsync(string directory) =>
+        RunningExporter.StartAsync(
+            new() { Clusters = [PollingFixture.Cluster("a", "abc")] },
+            new([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics") { DefaultStoragePath = directory },
+            Logger.None,
+            new FakeTimeProvider(),
+            descriptors: null
+        );
+}
