@@ -28,6 +28,9 @@ public enum ProcessFault
 
     /// <summary>The blobnode refuses half of its shard requests.</summary>
     Overloaded,
+
+    /// <summary>Large packets to the blobnode are dropped: it answers probes, and receives no shard.</summary>
+    Lossy,
 }
 
 public enum Firewall
@@ -42,6 +45,8 @@ public enum Firewall
 public static class ProcessActions
 {
     internal const string BlobnodeService = "BLOBNODE";
+
+    private const int RefusedIds = 100_000;
 
     public static void SetFirewall(this SimulatedCluster cluster, Firewall firewall) =>
         cluster.Update(() =>
@@ -85,6 +90,20 @@ public static class ProcessActions
         });
     }
 
+    /// <summary>Restarts a blobnode at another address, of which clustermgr's list of disks does not learn. Its
+    /// heartbeats carry ids, so they still arrive.</summary>
+    public static void MoveBlobnodeUnnoticed(this SimulatedCluster cluster, string url, string newUrl)
+    {
+        cluster.KillBlobnode(url);
+        cluster.Update(() =>
+        {
+            var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
+            (host.ServesAt, host.IsBlocked) = (newUrl, true);
+            host.SetSending(true, cluster.State.Now);
+            cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
+        });
+    }
+
     /// <summary>Whether packets from the exporter to the service are dropped.</summary>
     internal static bool Drops(this SimulationState state, SimulatedService service) =>
         service.Fault == ProcessFault.Blocked
@@ -108,11 +127,22 @@ public static class ProcessActions
                 ["status"] = (int)(disk.Device.Fault == DiskFault.Failing ? SimulatedDiskStatus.Broken : disk.Status),
                 ["disk_id"] = disk.Id,
             });
-        return SimulatedAnswer.Json(new JsonArray([.. disks]));
+        var refused = state
+            .Inventory.Disks.Where(disk => disk.Host.Url == blobnode.Host && disk.Host.EmptyMount == disk)
+            .Select(disk => new JsonObject
+            {
+                ["host"] = blobnode.Host,
+                ["path"] = disk.Path,
+                ["status"] = (int)SimulatedDiskStatus.Normal,
+                ["disk_id"] = RefusedIds + disk.Id,
+            });
+        return SimulatedAnswer.Json(new JsonArray([.. disks, .. refused]));
     }
 
     private static IEnumerable<Disk> GetMountedDisks(this SimulationState state, SimulatedService blobnode) =>
-        state.Inventory.Disks.Where(disk => disk.Host.Url == blobnode.Host && disk.UnmountedAt is null);
+        state.Inventory.Disks.Where(disk =>
+            (disk.Host.ServesAt ?? disk.Host.Url) == blobnode.Host && disk.UnmountedAt is null
+        );
 
     /// <summary>Builds a blobnode's response to GET /metrics. A repaired disk keeps its series.</summary>
     internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
@@ -148,7 +178,7 @@ public static class ProcessActions
             services[index] = services[index] with { Fault = fault };
             if (cluster.State.FindBlobnode(service) is { } host)
             {
-                host.IsBlocked = fault is ProcessFault.Blocked or ProcessFault.Starting;
+                host.IsBlocked = fault is ProcessFault.Blocked or ProcessFault.Starting or ProcessFault.Lossy;
             }
             cluster.NotifyServices();
         });

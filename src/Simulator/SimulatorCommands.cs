@@ -37,7 +37,7 @@ public static class SimulatorCommands
         ),
         ("clock MEMBER SECONDS          set its clock ahead, or behind", Clock),
         ("disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped", Disk),
-        ("mount ID on|off               its blobnode keeps running without the disk", Mount),
+        ("mount ID on|off|empty         its blobnode runs without the disk; empty: it formats the mount point", Mount),
         (
             "io ID FAULT                   failing, hung, slow, corrupt, damaged, stuck, busy, idle or none",
             ChangeDevice
@@ -46,14 +46,14 @@ public static class SimulatorCommands
         ("volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
-            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting, nometrics, signin, stranded, overloaded or "
-                + "none: blobnode N, or a service",
+            "process N|NAME FAULT [IDC]    hung, blocked, slow, starting, nometrics, signin, stranded, overloaded, "
+                + "lossy or none: blobnode N, or a service",
             ChangeProcess
         ),
         ("firewall drop|reject|off      between the exporter and blobnodes, proxies and schedulers", ChangeFirewall),
         (
-            "repair STATE                  normal, stalled, failing, losing (blobs), lost (one blob), or held (drops "
-                + "wait for proxies)",
+            "repair STATE                  normal, stalled, failing, losing (blobs), lost or corrupt (one blob), or held "
+                + "(drops wait for proxies)",
             Repair
         ),
         ("busy on|off                   delete blobs, compact chunks and repair shards, as a real site does", Busy),
@@ -61,7 +61,7 @@ public static class SimulatorCommands
         ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
             "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, gated, "
-                + "stale, balanced, careless, erratic, noapi, filtered or foreign",
+                + "stale, balanced, careless, erratic, noapi, filtered, foreign or punishing",
             Access
         ),
         (
@@ -262,8 +262,13 @@ public static class SimulatorCommands
 
     private static string Mount(SimulatedCluster cluster, string[] args)
     {
-        var (disk, isMounted) = (ParseDisk(args[0]), IsOn(args[1]));
-        cluster.Update(() => cluster.State.Inventory.Find(disk).UnmountedAt = isMounted ? null : cluster.State.Now);
+        var (disk, isMounted) = (ParseDisk(args[0]), args[1] != "empty" && IsOn(args[1]));
+        cluster.Update(() =>
+        {
+            var found = cluster.State.Inventory.Find(disk);
+            found.UnmountedAt = isMounted ? null : found.UnmountedAt ?? cluster.State.Now;
+            found.Host.EmptyMount = args[1] == "empty" ? found : null;
+        });
         return $"done: disk {args[0]} {args[1]}";
     }
 
@@ -319,7 +324,7 @@ public static class SimulatorCommands
 
     private static string Repair(SimulatedCluster cluster, string[] args)
     {
-        if (args[0] is not ("normal" or "stalled" or "failing" or "losing" or "lost" or "held"))
+        if (args[0] is not ("normal" or "stalled" or "failing" or "losing" or "lost" or "corrupt" or "held"))
         {
             throw new FormatException();
         }
@@ -330,9 +335,9 @@ public static class SimulatorCommands
             cluster.State.Scheduler.LosesBlobs = args[0] == "losing";
             cluster.State.Volumes.AreHeld = args[0] == "held";
             cluster.State.Work.Restore();
-            if (args[0] == "lost" && cluster.State.Volumes.All.Count > 0)
+            if (args[0] is "lost" or "corrupt" && cluster.State.Volumes.All.Count > 0)
             {
-                cluster.State.Work.LoseBlob();
+                cluster.State.Work.LoseBlob(args[0] == "lost" ? BackgroundWork.LostBlob : BackgroundWork.CorruptBlob);
             }
         });
         return $"done: {args[0]}";

@@ -13,6 +13,12 @@ internal sealed class ClientTraffic(SimulationState state)
     /// <summary>The share of writes that fail even in a healthy cluster.</summary>
     public double BackgroundShare { get; set; }
 
+    /// <summary>The blobs of each write. The blobnodes count their shards, and the access service only the request.</summary>
+    public int BlobsPerWrite { get; set; } = 1;
+
+    /// <summary>The share of blobs that miss a shard even in a healthy cluster.</summary>
+    public double MissedShare { get; set; }
+
     public SentRequests Total { get; private set; }
 
     public void Restart(string host)
@@ -58,14 +64,14 @@ internal sealed class ClientTraffic(SimulationState state)
     }
 
     /// <summary>Counts the messages that an access service hands to Kafka, through a proxy.</summary>
-    public void SendMessages(string host, long deletions, long repairs, bool areLost)
+    public void SendMessages(string host, long deletions, double repairs, bool areLost)
     {
         Respond(host, "access.delete", areLost ? 226 : 200, deletions);
         Count("repair.msg", "-", "-", repairs);
         Count("repair.msg", SimulatedAccess.Proxy, "failed", areLost ? repairs : 0);
         Count("delete.msg", SimulatedAccess.Proxy, "failed", areLost ? deletions : 0);
 
-        void Count(string action, string module, string reason, long count) =>
+        void Count(string action, string module, string reason, double count) =>
             FindAccess(host)
                 .Add(
                     $"blobstore_access_unhealth{{action=\"{action}\",cluster=\"{state.Options.ClusterId}\",host=\"-\","
@@ -73,6 +79,15 @@ internal sealed class ClientTraffic(SimulationState state)
                     count
                 );
     }
+
+    /// <summary>Counts that a blobnode has timed out while a write needed it.</summary>
+    public void Punish(string host, string blobnode) =>
+        FindAccess(host)
+            .Add(
+                $"blobstore_access_unhealth{{action=\"punish\",cluster=\"{state.Options.ClusterId}\",host=\"{blobnode}\","
+                    + "module=\"diskwith\",reason=\"Timeout\"}",
+                1
+            );
 
     public SimulatedAnswer ListAccessMetrics(string host)
     {
@@ -94,11 +109,12 @@ internal sealed class ClientTraffic(SimulationState state)
             state.Access.Traits.HasFlag(AccessTraits.Balanced) && state.Now.Second / 20 == 1 ? $"second {host}" : host
         );
 
-    /// <summary>A damaged disk fails each of its ten writes a second.</summary>
+    /// <summary>A damaged disk fails each of its writes: ten a second, for clients that write one blob at a time.</summary>
     public string ListShardMetrics(SimulatedService blobnode, IEnumerable<Disk> disks)
     {
         var counters = Find(blobnode.Host);
-        var writes = 10 * (state.Now - counters.At).TotalSeconds;
+        var writes = 10 * BlobsPerWrite * (state.Now - counters.At).TotalSeconds;
+        counters.StartedAt = state.FindBlobnode(blobnode)?.StartedAt ?? DateTimeOffset.UnixEpoch;
         counters.At = state.Now;
         var api = state.Options.Version < ServerVersion.V350 ? "blobnode.shard" : "blobnode.shard.put";
         foreach (
@@ -163,10 +179,9 @@ internal sealed class ClientTraffic(SimulationState state)
 
     private sealed class Counters(DateTimeOffset started)
     {
-        private readonly Dictionary<string, double> _series = new()
-        {
-            ["process_start_time_seconds"] = started.ToUnixTimeSeconds(),
-        };
+        private readonly Dictionary<string, double> _series = [];
+
+        public DateTimeOffset StartedAt { get; set; } = started;
 
         public DateTimeOffset At { get; set; } = started;
 
@@ -182,6 +197,8 @@ internal sealed class ClientTraffic(SimulationState state)
             }
         }
 
-        public string Format() => string.Concat(_series.Select(series => $"{series.Key} {(long)series.Value}\n"));
+        public string Format() =>
+            $"process_start_time_seconds {StartedAt.ToUnixTimeSeconds()}\n"
+            + string.Concat(_series.Select(series => $"{series.Key} {(long)series.Value}\n"));
     }
 }

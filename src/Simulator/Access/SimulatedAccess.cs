@@ -38,6 +38,9 @@ public enum AccessTraits
 
     /// <summary>Another program with /metrics listens at each address, such as CubeFS's master.</summary>
     Foreign = 1024,
+
+    /// <summary>Timeouts of a lossy blobnode come before the quorum of a write, so that the counters name it.</summary>
+    Punishing = 2048,
 }
 
 /// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on
@@ -197,9 +200,22 @@ internal sealed class SimulatedAccess(SimulationState state)
         Traffic.SendMessages(
             service.Host,
             deletions: state.Work.IsBusy ? all : 0,
-            repairs: (long)(written * GetShare(volume => !Array.TrueForAll(volume.Units, disk => disk.IsLive))),
+            repairs: written
+                * Traffic.BlobsPerWrite
+                * Math.Max(
+                    Traffic.MissedShare,
+                    GetShare(volume => !Array.TrueForAll(volume.Units, disk => disk.IsLive))
+                ),
             areLost: Traits.HasFlag(AccessTraits.NoKafka) || FindDeadProxy(service) is not null
         );
+        foreach (
+            var lossy in state.Services.Where(other =>
+                written > 0 && other.Fault == ProcessFault.Lossy && Traits.HasFlag(AccessTraits.Punishing)
+            )
+        )
+        {
+            Traffic.Punish(service.Host, lossy.Host);
+        }
         if (service is { Online: false, Fault: not ProcessFault.Hung })
         {
             Traffic.Restart(service.Host);

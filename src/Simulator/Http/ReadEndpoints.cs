@@ -72,6 +72,18 @@ internal sealed class ReadEndpoints(SimulationState state)
             )
         );
 
+    public SimulatedAnswer JobList(SimulatedRequest request)
+    {
+        var waiting =
+            from disk in state.Inventory.Disks
+            where request.Text("prefix") == $"{SimulatedScheduler.Drop}-{disk.Id}-"
+            from volume in state.Volumes.GetVolumesOn(disk).Take(1)
+            where state.Volumes.IsHeld(volume, disk)
+            let job = $$$"""{"state":1,"source_vuid":{{{(ulong)volume.Id << 32}}},"destination":{"disk_id":0,"host":""}}"""
+            select new JsonObject { ["value"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(job)) };
+        return SimulatedAnswer.Json(new JsonObject { ["kvs"] = new JsonArray([.. waiting]) });
+    }
+
     public SimulatedAnswer UnitList(SimulatedRequest request)
     {
         var disk = request.Number("disk_id");

@@ -68,6 +68,7 @@ internal sealed class Router(SimulationState state)
             ("GET", "/service/list") => Read(_reads.ServiceList),
             ("GET", "/service/get") => Read(() => _reads.ServiceGet(member, request)),
             ("GET", "/volume/unit/list") => Read(() => _reads.UnitList(request)),
+            ("GET", "/kv/list") => Read(() => _reads.JobList(request)),
             ("GET", "/volume/list") => Read(() => _reads.VolumeList(member, request)),
             ("GET", "/v2/volume/list") => Read(() => _reads.VolumeListV2(member, request)),
             ("GET", "/shardnode/disk/list") when state.Options.Version >= ServerVersion.Master => Read(() =>

@@ -7,7 +7,8 @@ internal sealed class BackgroundWork(SimulationState state)
 {
     public const string Delete = "blob_delete",
         Repair = "shard_repair",
-        LostBlob = "shard may be lost";
+        LostBlob = "shard may be lost",
+        CorruptBlob = "bid can not recover";
 
     private const ulong WorkStream = 40;
 
@@ -53,9 +54,9 @@ internal sealed class BackgroundWork(SimulationState state)
     }
 
     /// <summary>Requests the repair of a blob that has too few shards left.</summary>
-    public void LoseBlob()
+    public void LoseBlob(string error)
     {
-        Consume(Repair, _repairs, [new(state.Volumes.All[0], IsLost: true)]);
+        Consume(Repair, _repairs, [new(state.Volumes.All[0], error)]);
         StartTicking();
     }
 
@@ -136,9 +137,7 @@ internal sealed class BackgroundWork(SimulationState state)
         : null;
 
     private static string? TryRepair(TaskMessage message) =>
-        message.IsLost ? LostBlob
-        : IsWhole(message.Volume) ? null
-        : "dest replica is bad can not repair";
+        message.Loss ?? (IsWhole(message.Volume) ? null : "dest replica is bad can not repair");
 
     private static bool IsWhole(Volume volume) => Array.TrueForAll(volume.Units, disk => disk.IsLive);
 }

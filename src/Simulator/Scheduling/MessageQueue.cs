@@ -1,8 +1,8 @@
 namespace ClustermgrSimulator.Scheduling;
 
 /// <summary>A request in Kafka to delete a blob, or to repair one of its shards.</summary>
-/// <param name="IsLost">Whether too few shards of the blob are left to rebuild it.</param>
-internal sealed record TaskMessage(Volume Volume, bool IsLost = false, int Retries = 0);
+/// <param name="Loss">The error of each try, if too few shards of the blob are left to rebuild it.</param>
+internal sealed record TaskMessage(Volume Volume, string? Loss = null, int Retries = 0);
 
 /// <summary>The tries of one task on one scheduler, since that process started.</summary>
 internal sealed class TaskCounts
@@ -48,13 +48,13 @@ internal sealed class MessageQueue(bool retriesAllAtOnce)
 
     public void Add(TaskMessage failed)
     {
-        if (_failed.Count < MaxLength || failed.IsLost)
+        if (_failed.Count < MaxLength || failed.Loss is not null)
         {
             _failed.Add(failed with { Retries = failed.Retries + 1 });
         }
     }
 
-    public void ForgetLostBlobs() => _failed.RemoveAll(message => message.IsLost);
+    public void ForgetLostBlobs() => _failed.RemoveAll(message => message.Loss is not null);
 
     public List<TaskMessage> TakeDue(DateTimeOffset now)
     {

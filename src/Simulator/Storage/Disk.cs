@@ -57,6 +57,16 @@ internal sealed class Blobnode(string url, string idc, string rack)
     /// <summary>The address before a move; null if the blobnode has not moved.</summary>
     public string? FormerUrl { get; set; }
 
+    /// <summary>The address at which the blobnode listens, if clustermgr lists its disks under another.</summary>
+    public string? ServesAt { get; set; }
+
+    /// <summary>The disk whose empty mount point the blobnode has formatted. clustermgr refuses the new id, and every
+    /// heartbeat that contains it.</summary>
+    public Disk? EmptyMount { get; set; }
+
+    /// <summary>When the process last started; null if it has run for long.</summary>
+    public DateTimeOffset? StartedAt { get; private set; }
+
     /// <summary>Whether clients are unable to connect to the blobnode.</summary>
     public bool IsBlocked { get; set; }
     public string Idc => idc;
@@ -72,6 +82,7 @@ internal sealed class Blobnode(string url, string idc, string rack)
     /// <summary>Stops or resumes the heartbeats. On resuming, the first heartbeat is sent immediately.</summary>
     public void SetSending(bool isSending, DateTimeOffset now)
     {
+        StartedAt = isSending && SilentSince is not null ? now : StartedAt;
         LastHeartbeat = isSending && SilentSince is not null ? now : LastHeartbeat;
         SilentSince = isSending ? null : SilentSince ?? now;
     }

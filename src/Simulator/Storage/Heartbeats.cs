@@ -65,7 +65,8 @@ internal sealed class Heartbeats(SimulationState state)
     /// <summary>Whether the member considers the disk's heartbeat expired.</summary>
     public bool IsExpired(Disk disk, Member member) =>
         IsExpired(disk.Host, member)
-        || state.Now - (disk.UnmountedAt ?? disk.OmittedAt) > state.Options.Timings.HeartbeatExpiry;
+        || state.Now - (disk.UnmountedAt ?? disk.OmittedAt ?? disk.Host.EmptyMount?.UnmountedAt)
+            > state.Options.Timings.HeartbeatExpiry;
 
     public bool IsExpired(Blobnode host, Member member)
     {

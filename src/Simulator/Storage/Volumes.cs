@@ -195,9 +195,12 @@ internal sealed class VolumeSet
     /// yet (with host_aware, on an unused host). Returns null if no unit can be moved.</summary>
     public UnitMove? PrepareMove(Disk from, DiskInventory inventory) =>
         GetVolumesOn(from)
-            .Where(volume => !(AreHeld && from.Dropping && volume.Status == VolumeStatus.Active))
+            .TakeWhile(volume => !IsHeld(volume, from))
             .Select(volume => FindTarget(volume, from, inventory) is { } to ? new UnitMove(volume, from, to) : null)
             .FirstOrDefault(move => move is not null);
+
+    /// <summary>A drop has one job at a time, so it waits for a held volume even if the others are idle.</summary>
+    public bool IsHeld(Volume volume, Disk from) => AreHeld && from.Dropping && volume.Status == VolumeStatus.Active;
 
     /// <summary>Moves units off the disk until it is empty or no target disk is left.</summary>
     public void MoveAll(Disk from, DiskInventory inventory)
