@@ -507,6 +507,12 @@ groups:
     labels: { severity: warning }
     annotations: *condition
 
+  - alert: ClustermgrWritesIncomplete
+    expr: cluster:clustermgr_condition:best{condition="writes_incomplete"} == 1
+    for: 10m
+    labels: { severity: warning }
+    annotations: *condition
+
   - alert: ClustermgrAccessNotMeasured
     expr: last_over_time(cluster:clustermgr_condition:best{condition="access_not_measured"}[1m]) == 1
     for: 20m

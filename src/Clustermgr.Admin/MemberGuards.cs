@@ -93,6 +93,17 @@ public static class MemberGuards
                     + "remove the member anyway, delete that line first"
             );
         }
+        if (
+            analysis.Raft.Leader is { } leader
+            && LeaderEligibility.FindLack(analysis.Snapshot, leader, leader) is not null
+            && peer.Member is { } member
+            && LeaderEligibility.IsComplete(analysis.Snapshot, leader, member)
+        )
+        {
+            return GuardResult.Refused(
+                $"{name} knows volumes that the leader has lost: transfer leadership to it, and replace {leader.Name} instead"
+            );
+        }
         if (!peer.IsVoter)
         {
             return GuardResult.Allowed;

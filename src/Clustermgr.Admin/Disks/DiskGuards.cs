@@ -149,6 +149,16 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                     + $"shardnodes in {First.Idc}, every five minutes";
             }
         }
+        else if (
+            survey.Analysis.Snapshot.Hosts.All.FirstOrDefault(other =>
+                other.Url != First.Host && _targets.Any(target => other.Probes.LoadedDisks.Contains(target.Disk.Id))
+            ) is
+            { } moved
+        )
+        {
+            return $"the blobnode runs at {moved.Url} now, and serves the disks of {First.Host}: give it its old "
+                + "address again, as the runbook BlobnodeDown says";
+        }
         else if (survey.Analysis.Services.Hosts.Find(First.Host) is { Probes.MayBeHung: true })
         {
             return $"{First.Host} may only be hung: through proxy_url, a timeout does not prove that its host is off. "
@@ -161,7 +171,8 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
         {
             return host switch
             {
-                { Liveness: Liveness.DiskLost } when _targets.All(target => target.IsExpired) => null,
+                { LostDisks: var lost } when _targets.All(target => lost.Any(disk => disk.Id == target.Disk.Id)) =>
+                    null,
                 { Liveness: Liveness.Down or Liveness.HostDown, ExpiredSince: not null } => null,
                 { Liveness: Liveness.Foreign } =>
                     $"{First.Host} sends heartbeats, and another process answers at its address",

@@ -133,39 +133,44 @@ public sealed class DiskCollector(ClusterCollector cluster)
                 return; // requests for the other disks would fail too
             }
         }
-        await CollectStuckJobsAsync(round, ct);
-        await CollectActiveVolumesAsync(round, ct);
+        var (storage, now) = (cluster.State.Analysis.Storage, cluster.Clock.Now);
+        var moving = ProgressFacts.GetDisksInProgress(storage).Where(disk => !disk.IsDone).ToList();
+        var drops = moving.FindAll(disk => disk.Task == TaskReading.DiskDrop);
+        var doDropsPause = now - drops.Max(disk => (DateTimeOffset?)disk.AdvancedAt) >= DropPause;
+        await CollectObstaclesAsync(
+            [
+                .. moving
+                    .Where(disk => drops.Contains(disk) ? doDropsPause : ProgressFacts.IsStalled(storage, disk))
+                    .DistinctBy(disk => disk.Task),
+            ],
+            round,
+            ct
+        );
     }
 
-    /// <summary>If disk drops have stalled, lists the active volumes: a volume held by a proxy cannot be
-    /// moved.</summary>
-    private async Task CollectActiveVolumesAsync(ReadRound round, CancellationToken ct)
-    {
-        var drops = ProgressFacts
-            .GetDisksInProgress(cluster.State.Analysis.Storage)
-            .Where(disk => disk is { Task: TaskReading.DiskDrop, IsDone: false });
-        if (cluster.Clock.Now - drops.Max(disk => (DateTimeOffset?)disk.AdvancedAt) >= DropPause)
-        {
-            await round.AskAsync(
-                client => client.ListActiveVolumesAsync(ct),
-                (before, active, _) => before.ApplyActiveVolumes(active)
-            );
-        }
-    }
+    /// <summary>Reads what a drop waits for, in a command that cannot watch it pause.</summary>
+    public Task ExplainDropAsync(ulong disk, CancellationToken ct) =>
+        cluster.State.Snapshot.Disks.Progress.GetValueOrDefault(disk)
+            is { Task: TaskReading.DiskDrop, IsDone: false } drop
+            ? CollectObstaclesAsync([drop], new(cluster, Endpoint.Disks), ct)
+            : Task.CompletedTask;
 
-    /// <summary>Reads the jobs of a stalled repair or drop, to show which job is stuck.</summary>
-    private async Task CollectStuckJobsAsync(ReadRound round, CancellationToken ct)
+    /// <summary>Reads the jobs of disks that make no progress. For a drop, also lists the active volumes: a volume
+    /// held by a proxy cannot be moved.</summary>
+    private static async Task CollectObstaclesAsync(List<DiskProgress> stuck, ReadRound round, CancellationToken ct)
     {
-        var stuck = ProgressFacts
-            .GetDisksInProgress(cluster.State.Analysis.Storage)
-            .Where(disk => ProgressFacts.IsStalled(cluster.State.Analysis.Storage, disk))
-            .DistinctBy(disk => disk.Task)
-            .ToList();
         foreach (var disk in stuck)
         {
             await round.AskAsync(
                 client => client.ListJobsAsync(disk.Task, disk.Disk, ct),
                 (before, jobs, _) => before.ApplyJobs(disk.Disk, jobs)
+            );
+        }
+        if (stuck.Exists(disk => disk.Task == TaskReading.DiskDrop))
+        {
+            await round.AskAsync(
+                client => client.ListActiveVolumesAsync(ct),
+                (before, active, _) => before.ApplyActiveVolumes(active)
             );
         }
     }

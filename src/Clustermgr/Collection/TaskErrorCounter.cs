@@ -17,10 +17,14 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
     private TaskErrors? _total = start;
 
     /// <param name="round">A reading that a follower has forwarded has no host.</param>
-    /// <returns>The new totals, and whether a blob was reported lost since a scheduler's previous reading.</returns>
-    public (TaskErrors Total, bool IsBlobLost) Add(List<(Uri? Host, SchedulerReading Reading)> round, DateTimeOffset at)
+    /// <returns>The new totals, and which errors about blobs are new since a scheduler's previous reading.</returns>
+    public (TaskErrors Total, bool IsBlobLost, bool IsUnrecovered) Add(
+        List<(Uri? Host, SchedulerReading Reading)> round,
+        DateTimeOffset at
+    )
     {
         var (byTask, lostBlobs, isBlobLost) = (_total?.ByTask ?? [], _total?.LostBlobs, false);
+        var isUnrecovered = false;
         List<RequestCount?> deletions = [];
         _leader = round.Find(read => read.Reading.IsFromLeader).Host ?? _leader;
         foreach (var (host, reading) in round)
@@ -43,6 +47,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
                     lostBlobs = (lostBlobs ?? 0) + added;
                     isBlobLost |= added > 0 && last is not null;
                 }
+                isUnrecovered |= last is not null && CountNew(task.UnrecoveredErrors ?? 0, last.UnrecoveredErrors) > 0;
             }
             deletions.Add(reading.Task(TaskReading.BlobDelete)?.RecentTries);
         }
@@ -50,7 +55,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
         _total = new(byTask, lostBlobs, tries.FailedShare, at);
-        return (_total, isBlobLost);
+        return (_total, isBlobLost, isUnrecovered);
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>

@@ -129,6 +129,9 @@ public static class Messages
 
     public static Message AcceptsNoConnections(string name) => Of($"{name} accepts no connections");
 
+    public static Message HasUnregisteredDisk(string name, ulong disk) =>
+        Of($"{name} has the unregistered disk {disk}");
+
     public static Message SendsNoHeartbeat(string name) => Of($"{name} runs without heartbeats");
 
     public static Message IsSlow(string name) => Of($"{name} is slow");
@@ -184,7 +187,7 @@ public static class Messages
 
     public static Message NoCauseFound => Of($"no cause was found");
 
-    public static Message AllBlobnodesRefuse => Of($"all blobnodes refuse connections");
+    public static Message NoBlobnodeAnswers => Of($"no blobnode answers");
 
     public static Message IdcHung(string idcs) => Of($"all blobnodes in {idcs} are hung");
 
@@ -389,6 +392,11 @@ public static class Messages
 
     public static Message ConnectHost(Message names) => Of($"Check the firewall and network of {names}.");
 
+    public static Message UnloadDisk(Message places) =>
+        Of($"Take {places} out of disks in the blobnode's file, and restart the blobnode.");
+
+    public static Message TransferLeadership(Message node) => Of($"Transfer leadership to node {node}.");
+
     public static Message ConnectClustermgr(Message names) => Of($"Check the connection from {names} to clustermgr.");
 
     public static Message CheckLoad(Message names) => Of($"Check CPU, memory and disk load on {names}.");
@@ -562,7 +570,7 @@ public static class Messages
 
     public static Message TaskIs(Message progress, string task, Message state) => Of($"{progress}: {task} is {state}");
 
-    public static Message WaitsFor(Message what) => Of($"waits for {what}");
+    public static Message WaitsHarmlesslyFor(Message what) => Of($"waits for {what}, which is harmless");
 
     public static Message WaitsForDisk(ulong disk) => Of($"waits for disk {disk}: one disk at a time");
 

@@ -90,7 +90,7 @@ public sealed class LeaderEligibilityTests
     }
 
     [Theory]
-    [InlineData(9, 0, "has metadata that differs from the leader's")]
+    [InlineData(9, 0, "knows fewer volumes than another member")]
     [InlineData(10, 0, null)]
     [InlineData(9, 1_000_000, null)] // the follower lags, and has not applied the newest volumes yet
     public void MemberWithADifferentVolumeCountIsUnfitToLead(long volumes, int behind, string? expected)

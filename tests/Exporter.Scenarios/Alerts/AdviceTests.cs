@@ -169,10 +169,10 @@ public sealed class AdviceTests
         var analysis = Play("16:00", "0:10 repair held; 0:10 disk 5 dropping", "jobs=2");
 
         var incident = Assert.Single(analysis.Incidents);
-        Assert.Matches(@"the drop of disk 5 waits for \d+ active volumes$", incident.Title);
+        Assert.Matches(@"the drop of disk 5 waits for 1 active volume$", incident.Title);
         Assert.Equal(RemediationAction.Wait, Assert.Single(incident.Remediation).Action);
         Assert.Matches(
-            @"^waits for \d+ active volumes",
+            @"^waits for 1 active volume",
             ProgressFacts
                 .DescribeOutlook(analysis.Storage, ProgressFacts.GetDisksInProgress(analysis.Storage).Single())
                 .ToString()

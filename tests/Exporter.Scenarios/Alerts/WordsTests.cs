@@ -13,7 +13,7 @@ public sealed class WordsTests
         Play(195, $"0 traffic 10; 120 {AllBlobnodesStop}; 120 kill 1 2 3; 150 start 1 2 3");
 
         var incident = _seen[180].Incidents[0];
-        Assert.EndsWith("all blobnodes refuse connections", incident.Title, StringComparison.Ordinal);
+        Assert.EndsWith("no blobnode answers", incident.Title, StringComparison.Ordinal);
         Assert.Matches("^Start the blobnodes .* If they run, check the firewall", $"{incident.Remediation[0]}");
     }
 

@@ -266,6 +266,10 @@ internal static class IncidentSteps
             case ["deletions", var perSecond]:
                 cluster.State.Work.DeletionsPerSecond = (int)Integer(perSecond);
                 break;
+            case ["blobs", var perWrite, "missing", var percent]:
+                cluster.State.Access.Traffic.BlobsPerWrite = (int)Integer(perWrite);
+                cluster.State.Access.Traffic.MissedShare = Number(percent) / 100;
+                break;
             case ["errors", var perSecond]:
                 cluster.SetRepairErrors(Number(perSecond));
                 break;

@@ -147,7 +147,7 @@ public sealed record ClientAnalysis(
             (writes, reads),
             AddWrites(both => both.Writes),
             AddReads(both => both.Reads),
-            (AddWrites(both => both.Writes.Latest), AddReads(both => both.Reads.Latest))
+            (Doubt(AddWrites(both => both.Writes.Latest)), AddReads(both => both.Reads.Latest))
         );
 
         ClientAnswer? AddWrites(Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind) =>
@@ -155,6 +155,14 @@ public sealed record ClientAnalysis(
 
         ClientAnswer? AddReads(Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind) =>
             ClientAnswers.AddRequests(Widen(reads), requests, kind);
+
+        // Without a request that proves it, nothing is promised while no blobnode answers.
+        ClientAnswer? Doubt(ClientAnswer? answer) =>
+            answer is { Obstacle: null, Tried: null }
+            && !requests.Writes.Latest.IsFresh
+            && services.FindSilentBlobnodes().Count > 0
+                ? null
+                : answer;
 
         ClientAnswer? Widen(ClientAnswer? answer) =>
             answer?.Obstacle == WriteObstacle.Proxies && FindFailingWithProxy(services, requests).Any()

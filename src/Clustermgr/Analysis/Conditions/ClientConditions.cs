@@ -17,6 +17,12 @@ internal static class ClientConditions
                 .SelectMany(pair => FindRejectionsBy(analysis, pair.First, pair.Second))
             : [FindCannotWrite(analysis)];
 
+    public static Condition FindNoBlobnodeAnswers(ClientAnalysis analysis) =>
+        ConditionKind.NoBlobnodeAnswers.Decide(
+            analysis.Latest.Writes is null && analysis.Services.FindSilentBlobnodes().Count > 0,
+            () => ["No blobnode answers the exporter, so it is unknown whether clients can write."]
+        );
+
     /// <summary>While all measured writes succeed, no client asks such a member.</summary>
     public static IEnumerable<Condition> FindUncounted(ClientAnalysis analysis) =>
         ConditionKind.MemberUncounted.DecideEach(

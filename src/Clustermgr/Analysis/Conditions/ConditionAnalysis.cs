@@ -26,6 +26,8 @@ public sealed class ConditionAnalysis
                     .. ClientConditions.FindRejections(clients),
                     .. ClientConditions.FindUncounted(all.Clients),
                     .. ClientConditions.FindCanaries(all.Clients),
+                    .. IncompleteWrites.Find(all.Clients),
+                    ClientConditions.FindNoBlobnodeAnswers(all.Clients),
                     .. VolumeConditions.Find(all.Clients, all.Volumes),
                     .. HostConditions.Find(all.Services),
                     .. CrashLoops.Find(Outages.Values),

@@ -83,6 +83,8 @@ public sealed class ConditionKind
     public static readonly ConditionKind AccessUnresponsive = new(Scope.Cluster) { HasAlert = false };
     public static readonly ConditionKind AccessNotMeasured = new(Scope.Cluster, Role.Informational);
     public static readonly ConditionKind ShardRequestsFail = new(Scope.Host);
+    public static readonly ConditionKind WritesIncomplete = new(Scope.Host);
+    public static readonly ConditionKind NoBlobnodeAnswers = new(Scope.Cluster) { HasAlert = false };
     public static readonly ConditionKind ProxiesDown = new(Scope.Idc);
     public static readonly ConditionKind ServiceOffline = new(Scope.Service);
     public static readonly ConditionKind BlobnodeDown = new(Scope.Host);

@@ -20,7 +20,9 @@ internal static class HostConditions
         hosts
             .Take(Finding.MaxNames)
             .Select(host => new Sentence(
-                $"{host.Url} {DescribeState(host.Liveness)}.",
+                host.UnregisteredDisk is { } disk
+                    ? $"{host.Url} has loaded {disk.Path} as disk {disk.Id}, which is not registered, so clustermgr rejects its heartbeats."
+                    : $"{host.Url} {DescribeState(host.Liveness)}.",
                 // The sentences about the other states say more than a title does.
                 host.Liveness
                     is Liveness.Down
@@ -37,6 +39,7 @@ internal static class HostConditions
         var name = $"{host.Service} {host.Name}";
         return host.Liveness switch
         {
+            _ when host.UnregisteredDisk is { } disk => Messages.HasUnregisteredDisk(name, disk.Id),
             Liveness.Down => Messages.IsDown(name),
             Liveness.Hung => Messages.Hangs(name),
             Liveness.HostDown when host.Probes.MayBeHung => Messages.HungOrUnreachable(name),

@@ -73,18 +73,16 @@ internal static class MemberConditions
                 ConditionKind.MemberDiffers,
                 member =>
                     leader is { Up: true } || snapshot.Settings.Role is LoneSidecar
-                        ? LeaderEligibility.CountsOtherVolumes(snapshot, leader, member)
+                        ? LeaderEligibility.FindLack(snapshot, leader, member) is not null
                         : null,
                 member =>
                 {
-                    var (known, own) = LeaderEligibility.FindCountsOfOneRound(leader!, member)!.Value;
+                    var (other, known, own) = LeaderEligibility.FindLack(snapshot, leader, member)!.Value;
                     return
                     [
-                        $"{member.Name} knows {own.Total} volumes, and the leader {known.Total}, although it has "
-                            + "applied the same log.",
-                        own.Total > known.Total
-                            ? "Volumes are never deleted, so the leader may have lost metadata: compare all members "
-                                + "before you replace one."
+                        $"{member.Name} knows {own} volumes, and {other.Name} {known}, although both have applied the same log.",
+                        member.Name == leader!.Name
+                            ? $"It must not lead: transfer leadership to {other.Name}, then replace it."
                             : "It must not become leader: remove it, and add it again under a new id, with empty "
                                 + "metadata directories.",
                     ];

@@ -46,7 +46,8 @@ internal static class TaskConditions
                 () =>
                     [
                         "Within the last day, a repair found too few shards to rebuild a blob.",
-                        "Search the logs of the blobnodes for \"shard may be lost\". Do not pull or wipe any disk.",
+                        "Search the logs of the blobnodes for \"shard may be lost\" and \"can not recover\".",
+                        "Do not pull or wipe any disk.",
                     ]
             ),
             .. FindSwitches(

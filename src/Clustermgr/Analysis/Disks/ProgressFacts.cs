@@ -58,8 +58,8 @@ public static class ProgressFacts
                 disk.Task,
                 off
             ),
-            { WaitsForActiveVolumes: true } => Messages.WaitsFor(
-                Message.ForCount(disk.Left, "active volume", Pluralizer.Count(disk.Left, "active volume"))
+            { AwaitedVolumes: > 0 and var volumes } => Messages.WaitsHarmlesslyFor(
+                Message.ForCount(volumes, "active volume", Pluralizer.Count(volumes, "active volume"))
             ),
             _ when IsStalled(analysis, disk) => Message.ForState("stalled"),
             _ when EstimateRemaining(analysis, disk) is { } left => Messages.Left(FormatApproximate(left)),

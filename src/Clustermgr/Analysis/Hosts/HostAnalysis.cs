@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Members;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 
@@ -8,6 +9,9 @@ namespace Clustermgr.Analysis.Hosts;
 /// <summary>The second stage of the analysis: the state of each blobnode, proxy and scheduler.</summary>
 public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
 {
+    /// <summary>An access service avoids a failed disk for a minute, and its counters are read over another.</summary>
+    private static readonly TimeSpan AvoidedFor = TimeSpan.FromMinutes(3);
+
     public ClusterSnapshot Snapshot => Raft.Snapshot;
 
     public static HostAnalysis Analyze(MemberAnalysis raft) =>
@@ -44,6 +48,51 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
             .GetUnavailable(ServiceRecord.Blobnode)
             .Where(host => !dead.Contains(host.Idc))
             .Concat(Hosts.Get(Liveness.Starting));
+    }
+
+    /// <summary>Whether a blobnode has started, or come back, within this time.</summary>
+    public bool HasBlobnodeReturned(TimeSpan within) =>
+        Snapshot
+            .Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)
+            ?.Returned.Any(host => Snapshot.At - host.Value < within)
+            is true
+        || Snapshot.DiskIo.Shards.Values.Any(host =>
+            Math.Abs(Snapshot.WallClockAt.ToUnixTimeSeconds() - (host.Activity?.StartedAt ?? 0)) < within.TotalSeconds
+        );
+
+    /// <summary>Whether a blobnode is out of service, or was so recently that clients may still avoid it.</summary>
+    public bool IsBlobnodeAway =>
+        Hosts.Unhealthy.Any(host => host.IsBlobnode && host.Liveness is Liveness.Starting or { IsUnavailable: true })
+        || HasBlobnodeReturned(AvoidedFor);
+
+    /// <summary>The blobnodes that once answered, if none does now, and heartbeats have not shown yet whether they run.
+    /// A power cut and a new firewall look the same until then. A member that starts takes every host for live.</summary>
+    public List<HostState> FindSilentBlobnodes()
+    {
+        if (Snapshot.AreAllMembersDown || Snapshot.Hosts.Reached.Any(place => place.Service == ServiceRecord.Blobnode))
+        {
+            return [];
+        }
+        var silent = Hosts
+            .Get(ServiceRecord.Blobnode)
+            .Where(host =>
+                host
+                    is {
+                        Liveness: not Liveness.Retired,
+                        Probes: { HasAnswered: true, Verdict: ProbeOutcome.Refused or ProbeOutcome.Unreachable }
+                    }
+            )
+            .ToList();
+        if (silent.TrueForAll(host => host.Liveness.IsUnavailable))
+        {
+            return [];
+        }
+        var proofFrom =
+            Snapshot.Hosts.ListedAt[ServiceRecord.Blobnode] - LivenessRules.GetExpiryDelay(ServiceRecord.Blobnode);
+        var areProven =
+            silent.Exists(host => host.ExpiredSince is null && host.Probes.Since <= proofFrom)
+            && Snapshot.Members.Any(member => member.Up && member.Since <= proofFrom);
+        return areProven ? [] : silent;
     }
 
     /// <summary>The IDCs that have clients or disks in use but no working proxy, sorted by name.</summary>
@@ -125,6 +174,34 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
             );
     }
 
+    /// <summary>clustermgr refuses a new disk while the old one of its path is not repaired. Any other new disk is
+    /// registered, unless a newer list lacks it too, and heartbeats have expired.</summary>
+    private static LoadedDisk? FindUnregistered(MemberAnalysis raft, HostRecord host, bool isAnyExpired)
+    {
+        if (
+            raft.Snapshot is not { LastHostChunks: { } normal, Disks: { ReadAt: not null } abnormal }
+            || !normal.Knows(host.Idc)
+        )
+        {
+            return null;
+        }
+        var isStillUnlisted = isAnyExpired && (raft.Memory.IsOneOffCheck || normal.BeganAt > host.Probes.UnlistedSince);
+        var takenPaths = normal
+            .GetDisks(host.Url)
+            .Where(disk => !abnormal.HasLeftService(disk.Id))
+            .Select(disk => disk.Path)
+            .Concat(
+                from record in abnormal.ByHost[host.Url]
+                where record.State is DiskState.Broken or DiskState.Repairing
+                select record.Disk.Path
+            );
+        return host.Probes.UnlistedDisks.FirstOrDefault(disk =>
+            normal.FindHost(disk.Id) is null
+            && !abnormal.All.Any(record => record.Disk.Id == disk.Id)
+            && (isStillUnlisted || takenPaths.Contains(disk.Path))
+        );
+    }
+
     private static HostState Decide(MemberAnalysis raft, HostRecord host)
     {
         var snapshot = raft.Snapshot;
@@ -141,6 +218,10 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
         var lost = host.Probes.MissingDisks.RemoveAll(disk =>
             snapshot.Disks.HasLeftService(disk.Id) || !(isAnyExpired || disk.IsReadonly)
         );
+        if (host.Probes.Verdict == ProbeOutcome.Answers && FindUnregistered(raft, host, isAnyExpired) is { } refused)
+        {
+            return new(host, Liveness.Disconnected) { UnregisteredDisk = refused, LostDisks = lost };
+        }
         var liveness = LivenessRules.Decide(
             new(host.Service, host.Probes.Verdict, IsExpired: host.ExpiredSince is not null)
             {

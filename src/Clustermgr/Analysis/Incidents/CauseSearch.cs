@@ -31,20 +31,6 @@ internal static class CauseSearch
             && hosts.TrueForAll(host => host.Probes.Verdict == ProbeOutcome.Answers);
     }
 
-    /// <summary>A power cut and a new firewall look the same, so the blobnodes do not count as down before their
-    /// heartbeats expire. Null unless every blobnode that once answered now refuses connections.</summary>
-    public static Fault? FindRefusingBlobnodes(ConditionAnalysis analysis) =>
-        GetInUse(analysis, ServiceRecord.Blobnode).FindAll(host => host.Probes.HasAnswered) is [_, ..] hosts
-        && hosts.TrueForAll(host => host.Probes.Verdict == ProbeOutcome.Refused)
-            ? new(
-                Messages.AllBlobnodesRefuse,
-                new RemediationStep(RemediationAction.StartBlobnodes, [.. hosts.Select(host => host.Name)])
-                {
-                    MayBeBlocked = true,
-                }
-            )
-            : null;
-
     private static List<HostState> GetInUse(ConditionAnalysis analysis, string service) =>
         [.. analysis.Services.Hosts.Get(service).Where(host => host.Liveness != Liveness.Retired)];
 }

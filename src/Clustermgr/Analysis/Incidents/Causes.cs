@@ -199,6 +199,11 @@ internal static class Causes
             IsRecovery = true,
             FixedWhen = Messages.FixedWrites,
         },
+        new(NoBlobnodeAnswers.Name, HostCauses.FindSilentBlobnodes, [NoBlobnodeAnswers])
+        {
+            Impact = Impact.ClientsSoon,
+            FixedWhen = Messages.FixedHeartbeats,
+        },
         new(
             "idc_down",
             HostCauses.FindDeadIdcs,

@@ -155,7 +155,8 @@ internal static class HostCauses
 
     public static IEnumerable<Fault> FindLostDisks(ConditionAnalysis analysis) =>
         analysis
-            .Services.Hosts.LostDisks.GroupBy(lost => lost.Host.Idc, StringComparer.Ordinal)
+            .Services.Hosts.LostDisks.Where(lost => lost.Host.UnregisteredDisk is null)
+            .GroupBy(lost => lost.Host.Idc, StringComparer.Ordinal)
             .Select(idc =>
             {
                 var (host, disk) = idc.First();
@@ -181,8 +182,22 @@ internal static class HostCauses
     /// <summary>After hosts recover, members reject clients until their next five-minute statistics refresh.</summary>
     public static IEnumerable<Fault> FindReturningHosts(ConditionAnalysis analysis) =>
         analysis.Clients.Writes?.Obstacle == WriteObstacle.Returning
-            ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
+            ? [OfSilentBlobnodes(analysis) ?? StaleMembers.Advise(analysis)]
             : [];
+
+    public static IEnumerable<Fault> FindSilentBlobnodes(ConditionAnalysis analysis) =>
+        analysis.Holds(ConditionKind.NoBlobnodeAnswers) ? [OfSilentBlobnodes(analysis)!] : [];
+
+    public static Fault? OfSilentBlobnodes(ConditionAnalysis analysis) =>
+        analysis.Services.FindSilentBlobnodes() is [_, ..] hosts
+            ? new(
+                Messages.NoBlobnodeAnswers,
+                new RemediationStep(RemediationAction.StartBlobnodes, [.. hosts.Select(host => host.Name)])
+                {
+                    MayBeBlocked = true,
+                }
+            )
+            : null;
 
     public static ImmutableArray<RemediationStep> Revive(ConditionAnalysis analysis, IEnumerable<HostState> hosts)
     {
@@ -214,11 +229,22 @@ internal static class HostCauses
         hosts
             .GroupBy(GetAction)
             .Where(same => same.Key is not null)
-            .SelectMany(same => Step(same.Key!.Value, [.. same]));
+            .SelectMany(same =>
+                same.Key == RemediationAction.UnloadDisk ? Unload([.. same]) : Step(same.Key!.Value, [.. same])
+            );
+
+    private static IEnumerable<RemediationStep> Unload(List<HostState> hosts) =>
+        [
+            new(RemediationAction.UnloadDisk, [.. hosts.Select(host => $"{host.Name}:{host.UnregisteredDisk!.Path}")]),
+            .. from host in hosts
+            from disk in host.LostDisks
+            select new RemediationStep(RemediationAction.GiveUpDisk, $"{disk.Id}") { IsFallback = true },
+        ];
 
     private static RemediationAction? GetAction(HostState host) =>
         (host.Liveness, host.Service) switch
         {
+            _ when host.UnregisteredDisk is not null => RemediationAction.UnloadDisk,
             (Liveness.Down or Liveness.Unverified, ServiceRecord.Blobnode) => RemediationAction.StartBlobnodes,
             (Liveness.Down or Liveness.Unverified, ServiceRecord.Proxy) => RemediationAction.StartProxy,
             (Liveness.Down or Liveness.Unverified, _) => RemediationAction.StartScheduler,

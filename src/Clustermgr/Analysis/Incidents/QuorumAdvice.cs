@@ -34,6 +34,7 @@ internal static class QuorumAdvice
             is RemediationAction.StartBlobnodes
                 or RemediationAction.RestartBlobnode
                 or RemediationAction.MountDisks
+                or RemediationAction.UnloadDisk
                 or RemediationAction.StartProxy
                 or RemediationAction.RestartProxy
                 or RemediationAction.StartScheduler

@@ -94,4 +94,9 @@ public enum RemediationAction
 
     /// <summary>Change to a code mode that needs only the IDCs that are left.</summary>
     ChangeCodeMode,
+
+    /// <summary>Restart a blobnode without a disk that clustermgr has refused.</summary>
+    UnloadDisk,
+
+    TransferLeadership,
 }

@@ -109,6 +109,8 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.ConnectClustermgr => Messages.ConnectClustermgr(Names),
             RemediationAction.CheckLoad => Messages.CheckLoad(Names),
             RemediationAction.MountDisks => Messages.MountDisks(Names),
+            RemediationAction.UnloadDisk => Messages.UnloadDisk(Names),
+            RemediationAction.TransferLeadership => Messages.TransferLeadership(Names),
             RemediationAction.GiveUpDisk => Messages.GiveUpDisk(Names),
             RemediationAction.CheckLog when KeepsFailing => Messages.ReadCrashLog(Names),
             RemediationAction.CheckLog => Messages.CheckLog(Names),

@@ -105,10 +105,12 @@ internal static class RepairCauses
     public static IEnumerable<Fault> FindWaitingDrops(ConditionAnalysis analysis) =>
         ProgressFacts
             .GetDisksInProgress(analysis.Storage)
-            .Where(disk => disk.WaitsForActiveVolumes)
+            .Where(disk => disk.AwaitedVolumes > 0)
             .Take(1)
             .Select(disk => new Fault(
-                disk.Left == 1 ? Messages.DropWaitsForOne(disk.Disk) : Messages.DropWaits(disk.Disk, disk.Left),
+                disk.AwaitedVolumes == 1
+                    ? Messages.DropWaitsForOne(disk.Disk)
+                    : Messages.DropWaits(disk.Disk, disk.AwaitedVolumes),
                 RemediationStep.Wait(Messages.WaitForVolumeRelease)
             ));
 

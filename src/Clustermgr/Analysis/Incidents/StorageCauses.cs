@@ -72,10 +72,7 @@ internal static class StorageCauses
     public static IEnumerable<Fault> FindUnexplained(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        if (
-            analysis.Clients.Writes is { IsUnexplained: true }
-            && CauseSearch.FindRefusingBlobnodes(analysis) is { } all
-        )
+        if (analysis.Clients.Writes is { IsUnexplained: true } && HostCauses.OfSilentBlobnodes(analysis) is { } all)
         {
             return [all];
         }

@@ -10,7 +10,7 @@ public static class LeaderEligibility
         member switch
         {
             _ when IsApplyStalled(member) is true => "does not apply entries that are committed",
-            _ when CountsOtherVolumes(snapshot, leader, member) => "has metadata that differs from the leader's",
+            _ when FindLack(snapshot, leader, member) is not null => "knows fewer volumes than another member",
             _ => null,
         };
 
@@ -30,31 +30,56 @@ public static class LeaderEligibility
         analysis.Snapshot.Members.Any(member =>
             IsApplyStalled(member) is null
             || member is { Up: true, Reading.Raft.Transferee: > 0 }
-            || CountsOtherVolumes(analysis.Snapshot, analysis.Leader, member)
+            || FindLack(analysis.Snapshot, analysis.Leader, member) is not null
         );
 
-    /// <summary>Whether a caught-up member reports a different volume total than the leader. Allocatable volumes are
-    /// not compared, because only the leader recounts them.</summary>
-    public static bool CountsOtherVolumes(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
+    /// <summary>Finds a member that knows more volumes than this one, although both have caught up; null if there is
+    /// none. Volumes are never deleted, so the one with fewer has lost metadata, even if it leads. Allocatable volumes
+    /// are not compared, because only the leader recounts them.</summary>
+    public static (MemberRecord Other, long Known, long Own)? FindLack(
+        ClusterSnapshot snapshot,
+        MemberRecord? leader,
+        MemberRecord member
+    )
+    {
+        foreach (var other in snapshot.Members)
+        {
+            if (
+                FindCountsOfOneRound(other, member) is var (known, own)
+                && known.Exceeds(own)
+                && HasCaughtUp(snapshot, leader, member)
+                && HasCaughtUp(snapshot, leader, other)
+            )
+            {
+                return (other, known.Total, own.Total);
+            }
+        }
+        return null;
+    }
+
+    /// <summary>Whether the member has caught up, and no other knows more volumes.</summary>
+    public static bool IsComplete(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
+        HasCaughtUp(snapshot, leader, member) && FindLack(snapshot, leader, member) is null;
+
+    private static bool HasCaughtUp(ClusterSnapshot snapshot, MemberRecord? leader, MemberRecord member) =>
         leader is { Up: true }
         && FindCountsOfOneRound(leader, member) is var (known, own)
-        && (known.Exceeds(own) || own.Exceeds(known))
         && own.Applied + Thresholds.CaughtUpLagEntries > known.Applied
         && Leadership.NamesCurrentLeader(snapshot, member);
 
     /// <summary>The latest counts that were requested together. Members respond one after the other, so the faster one
     /// is a round ahead until the slower one has responded.</summary>
-    internal static (VolumeCount Leader, VolumeCount Member)? FindCountsOfOneRound(
-        MemberRecord leader,
+    private static (VolumeCount Other, VolumeCount Member)? FindCountsOfOneRound(
+        MemberRecord other,
         MemberRecord member
     )
     {
-        if (leader.VolumeCount is not { } known || member.VolumeCount is not { } own)
+        if (other.VolumeCount is not { } known || member.VolumeCount is not { } own)
         {
             return null;
         }
         return (
-            FindNearest(known, leader.PreviousVolumeCount, own),
+            FindNearest(known, other.PreviousVolumeCount, own),
             FindNearest(own, member.PreviousVolumeCount, known)
         );
 

@@ -132,8 +132,9 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .Union(CoLocated.Select(process => process.Cost).OfType<string>());
     }
 
-    private bool IsRemoved(VolumeUnit unit) =>
-        _disks.Contains(unit.DiskId) || _hosts.Contains(NormalizeHost(unit.Host));
+    public bool Removes(string host) => _hosts.Contains(NormalizeHost(host));
+
+    private bool IsRemoved(VolumeUnit unit) => _disks.Contains(unit.DiskId) || Removes(unit.Host);
 
     /// <summary>Whether the URL matches a host that the user gave as a URL, host:port or bare host name.</summary>
     public static bool IsHost(string url, string host)

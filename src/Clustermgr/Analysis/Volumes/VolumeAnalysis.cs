@@ -24,7 +24,10 @@ public sealed class VolumeAnalysis(DiskAnalysis storage)
     /// <param name="isRemoved">Selects the units of a simulated removal; null for the present state.</param>
     public VolumeDamage Evaluate(VolumeRow volume, Func<VolumeUnit, bool>? isRemoved = null, bool trustsScore = true)
     {
-        var lostFrom = isRemoved is null ? UnitState.Lost : UnitState.Doubtful;
+        // A read-only disk, also one that is being dropped, gets no new units. Clients still write to those that it has.
+        var (lostFrom, unwritableFrom) = isRemoved is null
+            ? (UnitState.Lost, UnitState.ReadOnly)
+            : (UnitState.Doubtful, UnitState.Doubtful);
         var (lost, unwritable, explained) = (default(UnitSet), default(UnitSet), 0);
         var isConfirmed = Storage.DiskMap.IsCertain && !volume.Units.IsEmpty;
         foreach (var (position, unit) in volume.Units.Index())
@@ -34,7 +37,7 @@ public sealed class VolumeAnalysis(DiskAnalysis storage)
             isConfirmed &= state != UnitState.Writable || Storage.DiskMap.IsLoaded(unit.DiskId);
             state = isRemoved?.Invoke(unit) is true ? UnitState.Lost : state;
             lost = state >= lostFrom || Storage.DiskMap.IsLost(unit.DiskId, volume.Id) ? lost.Add(position) : lost;
-            unwritable = state == UnitState.Writable ? unwritable : unwritable.Add(position);
+            unwritable = state >= unwritableFrom ? unwritable.Add(position) : unwritable;
         }
 
         return VolumeDamage.Create(

@@ -21,6 +21,12 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     /// <summary>The messages that ask for the repair of a shard which a write or a read has missed.</summary>
     public RequestCount RepairMessages { get; init; }
 
+    /// <summary>The bytes of all writes; 0 unless metric_config.enable_req_length_cnt is set.</summary>
+    public long WrittenBytes { get; init; }
+
+    /// <summary>How often each blobnode has timed out while a write needed it, by URL.</summary>
+    public ImmutableDictionary<string, long> Timeouts { get; init; } = [];
+
     /// <summary>Whether any successful request was counted. An access service counts the exporter's own reads, so from
     /// the second read on this is false only if its counters cannot be used.</summary>
     public bool HasSuccesses { get; init; }
@@ -35,6 +41,7 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
         var (writes, reads, cutShort, startedAt) = (default(RequestCount), default(RequestCount), 0L, 0.0);
         var (hasSuccesses, hidesApi) = (false, false);
         var (deletions, repairs) = (default(RequestCount), default(RequestCount));
+        var (bytes, timeouts) = (0L, ImmutableDictionary<string, long>.Empty);
         await ReadAsync(body, MaxBytes, Parse, ct);
         return new(writes, reads, cutShort, startedAt)
         {
@@ -42,6 +49,8 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
             HidesApi = hidesApi,
             Deletions = deletions,
             RepairMessages = repairs,
+            WrittenBytes = bytes,
+            Timeouts = timeouts,
         };
 
         void Parse(ReadOnlySpan<byte> line)
@@ -67,18 +76,12 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
                 && (cluster is null || (ulong.TryParse(FindLabel(line, "cluster=\""u8), out var id) && id == cluster))
             )
             {
-                var count = (long)(FindValue(line) ?? 0);
-                var action = FindLabel(line, "action=\""u8);
-                if (action.SequenceEqual("delete.msg"u8) && FindLabel(line, "module=\""u8).SequenceEqual("PROXY"u8))
-                {
-                    deletions = deletions.Add(new RequestCount(0, count));
-                }
-                // Every message is counted without a reason, and a lost one a second time.
-                if (action.SequenceEqual("repair.msg"u8))
-                {
-                    var isLost = FindLabel(line, "reason=\""u8).SequenceEqual("failed"u8);
-                    repairs = repairs.Add(isLost ? new RequestCount(-count, count) : new RequestCount(count, 0));
-                }
+                ParseTrouble(line, (long)(FindValue(line) ?? 0));
+            }
+
+            if (line.StartsWith("service_request_length{"u8) && line.IndexOf("access.put"u8) >= 0)
+            {
+                bytes += (long)(FindValue(line) ?? 0);
             }
 
             if (
@@ -91,6 +94,34 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
             if (line.StartsWith("process_start_time_seconds "u8))
             {
                 startedAt = FindValue(line) ?? 0;
+            }
+        }
+
+        void ParseTrouble(ReadOnlySpan<byte> line, long count)
+        {
+            var action = FindLabel(line, "action=\""u8);
+            var reason = FindLabel(line, "reason=\""u8);
+            var isOfProxy = FindLabel(line, "module=\""u8).SequenceEqual("PROXY"u8);
+            if (action.SequenceEqual("delete.msg"u8) && isOfProxy)
+            {
+                deletions = deletions.Add(new RequestCount(0, count));
+            }
+            // Every message is counted without a reason, and a lost one a second time.
+            if (action.SequenceEqual("repair.msg"u8))
+            {
+                repairs = repairs.Add(
+                    reason.SequenceEqual("failed"u8) ? new RequestCount(-count, count) : new RequestCount(count, 0)
+                );
+            }
+            if (
+                action.SequenceEqual("punish"u8)
+                && reason.SequenceEqual("Timeout"u8)
+                && !isOfProxy
+                && timeouts.Count < Thresholds.MaxHosts
+            )
+            {
+                var host = Encoding.UTF8.GetString(FindLabel(line, "host=\""u8));
+                timeouts = timeouts.SetItem(host, timeouts.GetValueOrDefault(host) + count);
             }
         }
     }

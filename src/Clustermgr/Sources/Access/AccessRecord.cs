@@ -43,6 +43,8 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>Null while repair messages reach Kafka.</summary>
     public MessageLoss? LostRepairs { get; private init; }
 
+    public RepairDemand Repairs { get; private init; } = RepairDemand.None;
+
     /// <summary>Null until a success was counted, or one process was read twice.</summary>
     public bool? CountsSuccesses { get; private init; }
 
@@ -93,6 +95,7 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
         next = next with
         {
             CountsSuccesses = counters.HasSuccesses,
+            Repairs = Repairs.Add(before, counters, at, at - ReadAt),
             LostDeletions = MessageLoss.Advance(LostDeletions, counters.Deletions.Since(before.Deletions), writes, at),
             LostRepairs = MessageLoss.Advance(
                 LostRepairs,

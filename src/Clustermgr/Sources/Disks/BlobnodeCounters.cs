@@ -1,4 +1,10 @@
 namespace Clustermgr.Sources.Disks;
 
 /// <param name="WriteErrors">Shard writes that failed on a disk, as opposed to those that were refused.</param>
-public sealed record BlobnodeCounters(Dictionary<ulong, DiskCounters> Disks, RequestCount Shards, long WriteErrors);
+public sealed record BlobnodeCounters(Dictionary<ulong, DiskCounters> Disks, RequestCount Shards, long WriteErrors)
+{
+    public long StoredShards { get; init; }
+
+    /// <summary>The start of the process, in Unix seconds; 0 if it is not reported.</summary>
+    public double StartedAt { get; init; }
+}

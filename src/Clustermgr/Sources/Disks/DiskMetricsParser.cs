@@ -27,7 +27,7 @@ public static class DiskMetricsParser
     public static async Task<BlobnodeCounters> ParseAsync(Stream body, ulong? clusterId, CancellationToken ct)
     {
         var disks = new Dictionary<ulong, DiskCounters>();
-        var (shards, errors) = (default(RequestCount), 0L);
+        var (shards, errors, stored, startedAt) = (default(RequestCount), 0L, 0L, 0.0);
         await ReadAsync(
             body,
             MaxBytes,
@@ -42,7 +42,9 @@ public static class DiskMetricsParser
                 {
                     shards = AddShards(shards, responses);
                     errors += isWrite && responses.Status == 500 ? responses.Count : 0;
+                    stored += isWrite && responses.Status == 200 ? responses.Count : 0;
                 }
+                startedAt = line.StartsWith("process_start_time_seconds "u8) ? FindValue(line) ?? 0 : startedAt;
 
                 if (disks.Count > MaxDisks)
                 {
@@ -51,7 +53,7 @@ public static class DiskMetricsParser
             },
             ct
         );
-        return new(disks, shards, errors);
+        return new(disks, shards, errors) { StoredShards = stored, StartedAt = startedAt };
     }
 
     /// <summary>Of a blobnode's own statuses, only 603 (internal error) and 604 (overload) are its fault. The others

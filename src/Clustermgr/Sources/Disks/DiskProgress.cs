@@ -27,14 +27,20 @@ public sealed record DiskProgress(
 
     public long Done => Total - Left;
 
-    /// <summary>The scheduler's first few jobs for the disk; read only while the disk is stalled.</summary>
+    /// <summary>The scheduler's first few jobs for the disk; read only while the disk is stalled, or its drop pauses.</summary>
     public ImmutableArray<DiskJob> Jobs { get; init; } = [];
 
-    /// <summary>Units that belong to volumes held by proxies; read only while a drop is stalled.</summary>
-    public long ActiveUnits { get; init; }
+    /// <summary>The volumes on the disk that proxies hold; read only while a drop pauses.</summary>
+    public ImmutableArray<ulong> ActiveVolumes { get; init; } = [];
 
-    /// <summary>A drop cannot lock an active volume, so it waits until the proxy releases the volume.</summary>
-    public bool WaitsForActiveVolumes => Left > 0 && ActiveUnits >= Left;
+    /// <summary>The number of active volumes for which a drop waits, because it cannot lock them: all that are left, or
+    /// those of all its jobs. The scheduler makes no other job meanwhile.</summary>
+    public long AwaitedVolumes =>
+        ActiveVolumes.Length >= Left ? Left
+        : Jobs.Length < Thresholds.MaxJobsOfDisk
+        && Jobs.All(job => job.TargetDisk == 0 && ActiveVolumes.Contains(job.Volume))
+            ? Jobs.Length
+        : 0;
 
     /// <summary>True if the disk is empty. The scheduler's final step may remain, and needs the task switch
     /// on.</summary>
@@ -80,7 +86,7 @@ public sealed record DiskProgress(
             ReadAt = at,
             AdvancedAt = at,
             Jobs = [],
-            ActiveUnits = 0,
+            ActiveVolumes = [],
             // Measure from just before the first unit moved, to exclude the time spent waiting for the repair.
             Marks =
                 before.Marks.Length == 1

@@ -33,13 +33,12 @@ public static class DiskUpdates
 
     public static ClusterSnapshot ApplyActiveVolumes(this ClusterSnapshot before, VolumeBatch active)
     {
-        var units = active.Volumes.SelectMany(volume => volume.Units).CountBy(unit => unit.DiskId).ToDictionary();
+        var volumes = active
+            .Volumes.SelectMany(volume => volume.Units, (volume, unit) => (unit.DiskId, volume.Id))
+            .ToLookup(unit => unit.DiskId, unit => unit.Id);
         return before
             .Disks.Progress.Values.Where(disk => disk.Task == TaskReading.DiskDrop)
-            .Aggregate(
-                before,
-                (known, disk) => known.Apply(disk with { ActiveUnits = units.GetValueOrDefault(disk.Disk) })
-            );
+            .Aggregate(before, (known, disk) => known.Apply(disk with { ActiveVolumes = [.. volumes[disk.Disk]] }));
     }
 
     public static ClusterSnapshot ApplyJobs(this ClusterSnapshot before, ulong disk, DiskJobs jobs) =>

@@ -12,12 +12,20 @@ public sealed record ShardRequests(DateTimeOffset WindowStart, RequestCount Tota
     /// <summary>The only disk that completed exactly one write for each failed request, in both windows.</summary>
     public ulong? Disk { get; private init; }
 
+    public BlobnodeActivity? Activity { get; private init; }
+
     private ulong? LastMatch { get; init; }
 
     /// <summary>The completed writes of each disk. Kept only while requests fail.</summary>
     private ImmutableDictionary<ulong, long> Writes { get; init; } = [];
 
-    public static ShardRequests Add(ShardRequests? before, BlobnodeCounters counters, DateTimeOffset at)
+    public static ShardRequests Add(ShardRequests? before, BlobnodeCounters counters, DateTimeOffset at) =>
+        AddWindow(before, counters, at) with
+        {
+            Activity = BlobnodeActivity.Add(before?.Activity, counters, at),
+        };
+
+    private static ShardRequests AddWindow(ShardRequests? before, BlobnodeCounters counters, DateTimeOffset at)
     {
         // A response without these counters measures nothing.
         if (before is { Total.All: > 0 } && counters.Shards.All == 0)

@@ -24,7 +24,8 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
                         Verdict: null or ProbeOutcome.Answers,
                         Latency.IsSlow: false,
                         MissingDisks.IsEmpty: true,
-                        FailedDisks.IsEmpty: true
+                        FailedDisks.IsEmpty: true,
+                        UnlistedDisks.IsEmpty: true
                     }
                 }
         );

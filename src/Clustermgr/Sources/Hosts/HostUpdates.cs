@@ -70,7 +70,12 @@ public static class HostUpdates
             result.Disks is [_, ..] loaded
             && (
                 loaded.Any(disk => Differs(disk.Host, host.Url) || Differs(disk.ClusterId, snapshot.ClusterId))
-                || (!expected.IsEmpty && !loaded.Any(disk => expected.Any(known => known.Id == disk.Id)))
+                || (
+                    !expected.IsEmpty
+                    && !loaded.Any(disk =>
+                        expected.Any(known => known.Id == disk.Id || (disk.Host is not null && known.Path == disk.Path))
+                    )
+                )
             );
         return host.Probes.Add(isForeign ? new(ProbeOutcome.Foreign) : result, expected, at);
 

@@ -9,7 +9,7 @@ using Clustermgr.Timing;
 namespace Clustermgr.Sources.Hosts;
 
 /// <summary>A disk in a blobnode's /stat response. Host and ClusterId are null if the fields are absent.</summary>
-public sealed record LoadedDisk(ulong Id, bool IsBroken, string? Host, ulong? ClusterId);
+public sealed record LoadedDisk(ulong Id, bool IsBroken, string? Host, ulong? ClusterId, string Path = "");
 
 /// <summary>Probes blobnodes, proxies and schedulers over HTTP. The caller disposes the transport.</summary>
 public sealed class ProbeClient(
@@ -264,6 +264,7 @@ public sealed class ProbeClient(
             row.GetProperty("disk_id").GetUInt64(),
             row.TryGetProperty("status", out var status) && status.GetInt32() is BrokenStatus or RepairingStatus,
             row.TryGetProperty("host", out var host) ? host.GetString() : null,
-            row.TryGetProperty("cluster_id", out var id) ? id.GetUInt64() : null
+            row.TryGetProperty("cluster_id", out var id) ? id.GetUInt64() : null,
+            MemberText.Truncate(row.TryGetProperty("path", out var path) ? path.GetString() ?? "" : "", out _)
         );
 }

@@ -32,6 +32,11 @@ public sealed record ProbeHistory
     /// <summary>Disks that clustermgr lists as normal, and that the blobnode reports as broken.</summary>
     public ImmutableArray<DiskChunks> FailedDisks { get; private init; } = [];
 
+    /// <summary>Working disks that the blobnode has loaded, and that clustermgr did not list as normal.</summary>
+    public ImmutableArray<LoadedDisk> UnlistedDisks { get; private init; } = [];
+
+    public DateTimeOffset UnlistedSince { get; private init; }
+
     /// <summary>When the blobnode last rejected a request for /stat.</summary>
     public DateTimeOffset? RejectedAt { get; private init; }
 
@@ -56,8 +61,18 @@ public sealed record ProbeHistory
             [
                 .. from disk in result.Disks ?? [] where !disk.IsBroken orderby disk.Id select disk.Id,
             ];
+            ImmutableArray<LoadedDisk> unlisted =
+            [
+                .. from disk in result.Disks ?? []
+                where !disk.IsBroken && !expected.IsEmpty && !expected.Any(known => known.Id == disk.Id)
+                orderby disk.Id
+                select disk,
+            ];
+            var isUnlistedSame = unlisted.SequenceEqual(UnlistedDisks);
             return new()
             {
+                UnlistedDisks = isUnlistedSame ? UnlistedDisks : unlisted,
+                UnlistedSince = isUnlistedSame ? UnlistedSince : at,
                 LoadedDisks = working.SequenceEqual(LoadedDisks) ? LoadedDisks : working,
                 Last = result.Outcome,
                 Verdict = result.Outcome,

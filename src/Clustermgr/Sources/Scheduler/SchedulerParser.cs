@@ -60,10 +60,8 @@ internal static class SchedulerParser
             task.Figure("total_err_cnt"u8, absent: Absent.Anywhere)
         )
         {
-            LostBlobErrors =
-                name == "shard_repair"
-                    ? task.Texts("err_stats"u8).Select(CountLostBlobs).FirstOrDefault(count => count > 0)
-                    : null,
+            LostBlobErrors = name == "shard_repair" ? CountErrors(task, "shard may be lost") : null,
+            UnrecoveredErrors = name == "shard_repair" ? CountErrors(task, "bid can not recover") : null,
             RecentTries =
                 name == TaskReading.BlobDelete
                 && SumRecent(task.FreeText("success_per_min"u8)) is { } succeeded
@@ -88,12 +86,15 @@ internal static class SchedulerParser
         return sum;
     }
 
-    /// <summary>Extracts the count from an err_stats entry such as "shard may be lost: 12.00%[5]".</summary>
-    private static long CountLostBlobs(string entry) =>
-        entry.StartsWith("shard may be lost", StringComparison.Ordinal)
-        && long.TryParse(entry.Split('[')[^1].TrimEnd(']'), CultureInfo.InvariantCulture, out var count)
-            ? count
-            : 0;
+    /// <summary>Sums the counts of entries in err_stats, such as "shard may be lost: 12.00%[5]".</summary>
+    private static long CountErrors(JsonFields task, string error) =>
+        task.Texts("err_stats"u8)
+            .Where(entry => entry.StartsWith(error, StringComparison.Ordinal))
+            .Sum(entry =>
+                uint.TryParse(entry.Split('[')[^1].TrimEnd(']'), CultureInfo.InvariantCulture, out var count)
+                    ? count
+                    : 0L
+            );
 
     private static long? NotNegative(long? count) => count is < 0 ? 0 : count;
 }

@@ -27,6 +27,10 @@ public sealed record TaskReading(
     /// tasks.</summary>
     public long? LostBlobErrors { get; init; }
 
+    /// <summary>The shard_repair errors in which too few shards could be downloaded: they are corrupt, or timed out.
+    /// Null for other tasks.</summary>
+    public long? UnrecoveredErrors { get; init; }
+
     /// <summary>The tries of blob_delete in the last 15 minutes; null for other tasks, or if unreadable.</summary>
     public RequestCount? RecentTries { get; init; }
 }

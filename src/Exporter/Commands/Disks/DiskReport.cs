@@ -37,6 +37,7 @@ internal sealed record DiskReport(
     {
         var id = listed.Disk.Id;
         var units = await collector.DiskQueries.CountUnitsAsync(id, ct);
+        await collector.Disks.ExplainDropAsync(id, ct);
 
         var analysis = collector.State.Analysis;
         var snapshot = analysis.Snapshot;

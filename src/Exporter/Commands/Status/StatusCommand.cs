@@ -162,7 +162,7 @@ internal static class StatusCommand
         if (options.Exporter is not { } exporter)
         {
             var own = await poll(clusters, ct);
-            return [.. clusters.Select(cluster => own[cluster.Name])];
+            return [.. clusters.Select(cluster => AddAlerts(own[cluster.Name], null))];
         }
         var fetching = ExporterAlerts.FetchAsync(exporter, clusters.Select(cluster => cluster.Name), ct);
         using var cancelPolling = CancellationTokenSource.CreateLinkedTokenSource(ct);
@@ -194,9 +194,11 @@ internal static class StatusCommand
     }
 
     private static StatusReport AddAlerts(StatusReport report, ExporterAlerts? alerts) =>
-        report with
-        {
-            Alerts = alerts,
-            Notes = alerts?.Note is { } note ? report.Notes.Add(note) : report.Notes,
-        };
+        (
+            report with
+            {
+                Alerts = alerts,
+                Notes = alerts?.Note is { } note ? report.Notes.Add(note) : report.Notes,
+            }
+        ).CheckIncompleteWrites();
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Clustermgr.Admin;
 using Clustermgr.Admin.Disks;
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
@@ -142,6 +143,12 @@ internal sealed class StatusPoll(
         {
             collector.State.AdoptDamage(exporter);
             await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => NeedsProof, Progress, stop), ct, ct);
+            if (collector.State.Analysis.Diagnosis.Holds(ConditionKind.WritesIncomplete))
+            {
+                // Only a second sample shows how many blobs the writes have.
+                await Task.Delay(SecondPollAfter, time, ct);
+                await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => false, Progress, stop), ct, ct);
+            }
             await RunGuardedAsync(collector.LostUnits.CollectAsync, ct, ct);
         }
         collector.State.Apply(SnapshotUpdates.EndOneOffCheck);

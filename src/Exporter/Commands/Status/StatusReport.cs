@@ -99,6 +99,28 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             )
             : this;
 
+    /// <summary>Calls no removal safe while writes lack a unit, unless it is that of the host which they miss.</summary>
+    public StatusReport CheckIncompleteWrites()
+    {
+        List<string> hosts =
+        [
+            .. Analysis.Diagnosis.FindHolding(ConditionKind.WritesIncomplete).Select(found => found.Subject.Host),
+            .. from alert in Alerts?.List.Of(Cluster) ?? []
+            where alert.Labels.Contains(new("ticket", nameof(ConditionKind.WritesIncomplete)))
+            select alert.Labels.FirstOrDefault(label => label.Name == "host")?.Value ?? "",
+        ];
+        var named = hosts.FindAll(host => host.Length > 0);
+        return Impact is null || hosts.Count == 0 || (named.Count > 0 && named.TrueForAll(Impact.Removes))
+            ? this
+            : this with
+            {
+                IsImpactUnknown = true,
+                Notes = Notes.Add(
+                    "writes already miss a unit, and would fail without a second one: see the runbook WritesIncomplete"
+                ),
+            };
+    }
+
     /// <summary>Withdraws the all-clear for writes, unless real ones were seen to succeed.</summary>
     private StatusReport WithDoubt(string doubt, string advice)
     {

@@ -50,6 +50,7 @@ internal static partial class CommandText
             RemediationAction.GiveUpDisk => $"disk broken {remedy.Targets[0]} --dry-run",
             RemediationAction.CloseDisk => $"disk readonly on {remedy.Targets[0]}",
             RemediationAction.DropDisk => $"disk drop {remedy.Targets[0]} --dry-run",
+            RemediationAction.TransferLeadership => $"leader transfer --peer={remedy.Targets[0]}",
             RemediationAction.WatchDisk => "disk list --state=hung",
             RemediationAction.CheckVolumes => "runbook OutOfSpace",
             RemediationAction.FindCause => "runbook AllClientsFail",

@@ -97,6 +97,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
         {
             RemediationAction.StopMember => ForEach(remedy, name => Stop(name, now)),
             RemediationAction.StartMember => ForEach(remedy, name => Start(name, now)),
+            RemediationAction.TransferLeadership => cluster.TryDo($"transfer {remedy.Targets[0]}"),
             RemediationAction.OpenMember => ForEach(remedy, name => cluster.TryDo($"readonly {Find(name)?.Id} off")),
             RemediationAction.StartBlobnodes => ForEach(remedy, name => cluster.TryDo($"host {GetNumber(name)} on")),
             RemediationAction.StartProxy => ForEach(

@@ -25,7 +25,15 @@ public sealed class StatusFlagsTests
         }
         var values = new FlagValues(command.Parse(line), new Dictionary<string, string>());
 
-        var options = flags.Read(values, configured is null ? null : new Uri(configured));
+        var options = flags.Read(
+            values,
+            new()
+            {
+                Clusters = [],
+                Links = new() { Exporter = configured is null ? null : new(configured) },
+            },
+            CommandOutput.CreateSession(TextWriter.Null, TextWriter.Null)
+        );
 
         Assert.Equal((expected, 0), (options.Exporter?.Url.AbsoluteUri, values.Errors.Count));
     }

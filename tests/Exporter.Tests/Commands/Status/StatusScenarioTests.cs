@@ -195,7 +195,7 @@ public sealed class StatusScenarioTests
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal(reports, reported.Reports.Count);
+        Assert.Equal(reports, names.Count(name => reported.FindReport(name) is not null));
         Assert.True(reported.ForCluster("c7").IsPageFiring("c7"));
         if (reports == 0)
         {
@@ -351,7 +351,7 @@ public sealed class StatusScenarioTests
             TestContext.Current.CancellationToken
         );
 
-        var report = Assert.Single(reported.Reports).Value;
+        var report = reported.FindReport("prod-z0")!;
         var exit = new ExitRule(Severity.Ticket);
         Assert.Equal(ExitCodes.Findings, exit.GetCode(report));
         var text = StatusText.Format([report], TerminalFormat.Pipe);
