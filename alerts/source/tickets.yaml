@@ -42,13 +42,37 @@ groups:
   - record: cluster_node_type:clustermgr_space_writable:ratio
     expr: cluster_node_type:clustermgr_space_writable_bytes:max / cluster_node_type:clustermgr_space_capacity_bytes:max
 
-  # The fill rate comes from the used space: writable space moves in steps of 1 TiB, and free space falls when disks
-  # fail.
-  - record: cluster_node_type:clustermgr_space_fill_bytes_per_second:1h
+  # Three records of rules.yaml, for a rules_file that lacks them. The exporter evaluates each name once.
+  - record: cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly
     expr: |
-      (max by (cluster, exported_cluster, node_type) (last_over_time(clustermgr_space_used_bytes[5m]))
-        - max by (cluster, exported_cluster, node_type) (last_over_time(clustermgr_space_used_bytes[5m] offset 1h))) / 3600
-      * cluster_node_type:clustermgr_space_capacity_bytes:max / cluster_node_type:clustermgr_space_total_bytes:max
+      max by (cubefs_cluster, exported_cluster, node_type) (label_replace(
+        clustermgr_space_used_bytes and on () vector(time() % 3600) < 900, "cubefs_cluster", "$1", "cluster", "(.+)"))
+      unless last_over_time(cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly[30m])
+
+  - record: cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly
+    expr: |
+      max by (cubefs_cluster, exported_cluster, node_type) (label_replace(
+        clustermgr_space_free_bytes and on () vector(time() % 3600) < 900, "cubefs_cluster", "$1", "cluster", "(.+)"))
+      unless last_over_time(cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly[30m])
+
+  # The share of all space that was filled in the last day: the rise in used space or the fall in free space, whichever
+  # is less. Used space omits broken disks and grows back during their repair, so it counts only above its recent peak.
+  - record: cubefs_cluster_node_type:clustermgr_space_filled:ratio1d
+    expr: |
+      (cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly
+          - max_over_time(cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly[2d] offset 23h30m)
+        < last_over_time(cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly[1h] offset 23h30m)
+          - cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly
+        or last_over_time(cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly[1h] offset 23h30m)
+          - cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly)
+      / max by (cubefs_cluster, exported_cluster, node_type) (label_replace(clustermgr_space_total_bytes > 0,
+        "cubefs_cluster", "$1", "cluster", "(.+)"))
+
+  # At the largest daily growth of the last three days, so that a weekend hides nothing. The status page shows it too.
+  - record: cluster_node_type:clustermgr_space_lasts:seconds
+    expr: |
+      86400 * cluster_node_type:clustermgr_space_writable:ratio / max by (cluster, exported_cluster, node_type) (
+        label_replace(max_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[3d]) > 0, "cluster", "$1", "cubefs_cluster", "(.+)"))
 
   # When a unit last left the disk. A restarted exporter does not know that time, so the previous value is kept.
   - record: cluster_disk_task:clustermgr_disk_migration_advanced:timestamp_seconds
@@ -219,21 +243,25 @@ groups:
       <<: *condition
       command: '{{ $call := printf "clustermgr_command_info{cluster=%q} or on () vector(0)" $labels.cluster | query | sortByLabel "program" | first }}{{ or (label "program" $call) "clustermgr-exporter" }} task {{ if eq $labels.task "blob_delete" }}list{{ else }}enable {{ $labels.task }}{{ end }} {{ or (label "flags" $call) ($labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" | printf "--cluster=%s") }}'
 
+  # While the ticket is open, the space is divided by 1.5, so that data that expires by day does not close it.
   - alert: ClustermgrWritableSpaceRunway
     expr: |
-      label_replace(cluster_node_type:clustermgr_space_writable_bytes:max
-      / (min_over_time(cluster_node_type:clustermgr_space_fill_bytes_per_second:1h[6h]) > 0)
-      < 14 # threshold: days
+      label_replace(cluster_node_type:clustermgr_space_lasts:seconds
+      and (cluster_node_type:clustermgr_space_lasts:seconds / 1.5
+          and on (cluster, exported_cluster, node_type) ALERTS{alertname="ClustermgrWritableSpaceRunway",alertstate="firing"}
+        or cluster_node_type:clustermgr_space_lasts:seconds) < 14 # threshold: days
         * 86400
-      and cluster_node_type:clustermgr_space_writable:ratio < 0.3 # threshold: share
-      and cluster_node_type:clustermgr_space_fill_bytes_per_second:1h offset 6h, "alertname", "WritableSpaceRunway", "", "")
+      and (cluster_node_type:clustermgr_space_writable:ratio / 1.5
+          and on (cluster, exported_cluster, node_type) ALERTS{alertname="ClustermgrWritableSpaceRunway",alertstate="firing"}
+        or cluster_node_type:clustermgr_space_writable:ratio) < 0.3 # threshold: share
+      , "alertname", "WritableSpaceRunway", "", "")
     for: 1h
     labels: { severity: warning }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
       summary: '{{ $labels.cluster }} will run out of space in {{ $value | humanizeDuration }}'
-      description: '{{ range printf "cluster_node_type:clustermgr_space_writable:ratio{cluster=%q,exported_cluster=%q,node_type=%q}" $labels.cluster $labels.exported_cluster $labels.node_type | query }}{{ .Value | humanizePercentage }}{{ end }} of the {{ $labels.node_type }} space is writable, and less every hour.'
+      description: '{{ range printf "cluster_node_type:clustermgr_space_writable:ratio{cluster=%q,exported_cluster=%q,node_type=%q}" $labels.cluster $labels.exported_cluster $labels.node_type | query }}{{ .Value | humanizePercentage }}{{ end }} of the {{ $labels.node_type }} space is writable, and less every day.'
 
   - alert: ClustermgrRepairReserveLow
     expr: cluster:clustermgr_condition:best{condition="repair_reserve_low"} == 1
@@ -392,7 +420,7 @@ groups:
     expr: |
       label_replace(cluster:clustermgr_raft_term:max - min_over_time(cluster:clustermgr_raft_term:max[15m]) >= 4 # threshold: elections
         , "alertname", "TermChurn", "", "")
-    for: 5m
+    for: 15m
     labels: { severity: warning }
     annotations:
       runbook_url: *runbook

@@ -456,10 +456,10 @@ local details = d.row('More about raft, space and disks', id=33, panels=[
     maxDataPoints: 11000,  // makes $__interval short enough to count brief outages
   },
   p.tile('Space left at this rate', q.spaceLasts, id=8, w=4, h=8) {
-    help: 'How long the writable space lasts if the used space grows as in the last six hours, for blobnodes or
-      shardnodes, whichever is less. Not known until there are data of six hours. Disks that broke or returned in that
-      time distort it. Alerts: WritableSpaceCritical (2 days), WritableSpaceRunway (14 days). Normal: weeks or more.
-      Otherwise add disks, or find out who writes.',
+    help: 'How long the writable space lasts at the largest daily growth of the last three days, for blobnodes or
+      shardnodes, whichever is less. Not known until there are data of a day. Alerts: WritableSpaceCritical (2 days, by
+      the last day alone), WritableSpaceRunway (14 days). Normal: weeks or more. Otherwise add disks, or find out who
+      writes.',
     unit: 's',
     decimals: 1,
     states: states.spaceLasts,
@@ -497,9 +497,9 @@ local details = d.row('More about raft, space and disks', id=33, panels=[
     queries: [p.query(q.disksByHealth, '{{state}}')],
   },
   p.graph('Hosts short of chunks', id=18, w=7, h=8) {
-    help: 'Blobnodes with less than a tenth of the median of free chunks, from a list of all disks every five minutes.
-      They get no new volumes and no repaired units (alert HostShortOfChunks). Not known before the first complete list.
-      Normal: 0. Move load away from them, or add disks.',
+    help: 'Blobnodes whose share of free chunks is under a tenth of the median share, from a list of all disks every
+      five minutes. They get no new volumes and no repaired units (alert HostShortOfChunks). Not known before the first
+      complete list. Normal: 0. Move load away from them, or add disks.',
     queries: [p.query(q.hostsShortOfChunks, 'hosts')],
     softMax: 5,
     decimals: 0,

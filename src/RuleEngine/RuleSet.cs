@@ -23,6 +23,14 @@ internal record RuleSet
             .GroupBy(selector => selector.Metric)
             .ToDictionary(same => same.Key, same => same.OrderBy(selector => selector.Matchers.Length).ToArray());
         _annotationMetrics = [.. All.SelectMany(rule => rule.Annotations).SelectMany(text => text.Value.Metrics)];
+        DailyMetrics =
+        [
+            .. All.SelectMany(rule => rule.Reads)
+                .Where(read => read.NeedsHistory && read.LookbackSeconds >= TimeSpan.SecondsPerDay)
+                .Select(read => read.Metric)
+                .Where(metric => All.Any(rule => rule.Name == metric))
+                .Distinct(),
+        ];
         _lookbackSeconds = All.SelectMany(rule => rule.Reads)
             .Select(read => (read.Metric, Seconds: read.LookbackSeconds))
             .Concat(_annotationMetrics.Select(metric => (Metric: metric, Seconds: AnnotationLookbackSeconds)))
@@ -31,6 +39,9 @@ internal record RuleSet
     }
 
     public ImmutableArray<Rule> All { get; }
+
+    /// <summary>The recorded metrics of which some rule needs a day of samples, or more.</summary>
+    public ImmutableArray<string> DailyMetrics { get; }
 
     /// <summary>The names of recording rules that read their own previous value, and thus carry state.</summary>
     public IEnumerable<string> SelfReferencing =>

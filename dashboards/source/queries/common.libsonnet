@@ -183,19 +183,28 @@ local replaceAll(text, pairs) = std.foldl(function(result, pair) std.strReplace(
   local space = {
     writable: q.space('writable'),
     used: q.space('used'),
+    free: q.space('free'),
+    freeBefore: 'max by (cluster, node_type) (clustermgr_space_free_bytes{cluster=~"$cluster"} offset 1d)',
     total: q.space('total'),
     capacity: '(%s or %s)' % [q.space('capacity'), q.space('total')],
   },
   writableShare: '%(writable)s\n/ (%(capacity)s > 0)' % space,
 
-  // Seconds until the writable space is used up, at most a year. The rate is that of the used space, because free space
-  // also shrinks when disks break.
+  // Seconds until the writable space is used up, at most a year. The growth is that of WritableSpaceRunway, written out
+  // because a dashboard must work without the recording rules.
   spaceLasts: |||
     min by (cluster) (
       clamp_max(
         (%(writable)s and on (cluster, node_type) %(total)s > 0)
         / clamp_min(
-          (%(used)s - max by (cluster, node_type) (clustermgr_space_used_bytes{cluster=~"$cluster"} offset 6h)) / 21600
+          max_over_time((
+            %(used)s
+              - max_over_time(%(used)s[2d:1h] offset 1d)
+            < %(freeBefore)s
+              - %(free)s
+            or %(freeBefore)s
+              - %(free)s
+          )[3d:1h]) / 86400
           # Converts raw bytes to bytes of user data.
           * %(capacity)s / %(total)s,
           1

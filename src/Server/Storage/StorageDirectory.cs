@@ -9,6 +9,8 @@ namespace ClustermgrExporter.Storage;
 /// and exported as a metric until it is fixed.</summary>
 internal sealed class StorageDirectory(string directory, ILogger log) : IDisposable
 {
+    private static readonly TimeSpan MaxWriteTime = TimeSpan.FromMinutes(1);
+
     private const string LockFile = "alerts.lock";
 
     private readonly Lock _locking = new();
@@ -18,6 +20,9 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
 
     /// <summary>The current error message for each file that has a problem, by file name.</summary>
     public IReadOnlyDictionary<string, string> Problems => _problems;
+
+    /// <summary>The clock by which a write counts as hung.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Locks a directory that nobody has named; null if it is missing, another user's, or in use. Root may
     /// write to the directory of a service, and would erase the state of its clusters.</summary>
@@ -77,12 +82,22 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
 
     public DateTimeOffset GetWriteTime(string name) => File.GetLastWriteTimeUtc(Path.Combine(directory, name));
 
-    public bool TryWrite(string name, byte[] content) =>
-        Try(
-            name,
-            "cannot be written, so a restart would lose its newest data",
-            path => AtomicFile.Write(path, content)
-        );
+    public bool TryWrite(string name, byte[] content)
+    {
+        const string Failure = "cannot be written, so a restart would lose its newest data";
+        return Try(name, Failure, Write);
+
+        void Write(string path)
+        {
+            using var hung = Time.CreateTimer(
+                _ => Report(name, Failure, "its disk has not answered for a minute"),
+                null,
+                MaxWriteTime,
+                Timeout.InfiniteTimeSpan
+            );
+            AtomicFile.Write(path, content);
+        }
+    }
 
     /// <summary>Renames an unusable file, so that it is preserved and a new file can take its place.</summary>
     public void SetAside(string name, string reason) => Try(name, "cannot be renamed", path => MoveAside(path, reason));
@@ -122,12 +137,17 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
                     ? $"access is denied; run chown -R {ShellText.Quote(Environment.UserName)}: "
                         + ShellText.Quote(directory)
                     : e.Message.TrimEnd('.');
-            var problem = Incident.Shorten($"{path} {failure}: {reason}");
-            if (_problems.GetValueOrDefault(name) != problem)
-            {
-                log.Warning("{Problem:l}", _problems[name] = problem);
-            }
+            Report(name, failure, reason);
             return false;
+        }
+    }
+
+    private void Report(string name, string failure, string reason)
+    {
+        var problem = Incident.Shorten($"{Path.Combine(directory, name)} {failure}: {reason}");
+        if (_problems.GetValueOrDefault(name) != problem)
+        {
+            log.Warning("{Problem:l}", _problems[name] = problem);
         }
     }
 }

@@ -86,29 +86,43 @@ public sealed class VolumeTests
         Assert.False(impact.IsHarmful);
     }
 
-    /// <summary>The median is 100 free chunks, so 10 are enough and 9 are too few. Read-only disks do not
-    /// count.</summary>
+    /// <summary>The median host has half of its chunks free, so 5.1% are enough and 4.9% are too few. The chunks of a
+    /// read-only disk are not free.</summary>
     [Fact]
-    public void HostIsShortOfChunksBelowATenthOfTheMedian()
+    public void HostIsShortOfChunksBelowATenthOfTheMedianShare()
     {
         var chunks = Hosts(
-            Disk(1, "a", 60),
-            Disk(2, "a", 40),
-            Disk(3, "b", 10),
-            Disk(4, "c", 9),
-            Disk(5, "c", 500) with
-            {
-                Readonly = true,
-            },
-            Disk(7, "d", 300),
-            Disk(8, "e", 100)
+            Disk(1, "a", 600, used: 400),
+            Disk(2, "a", 400, used: 600),
+            Disk(3, "b", 51, used: 949),
+            Disk(4, "c", 49, used: 451),
+            Disk(5, "c", 500) with { Readonly = true },
+            Disk(7, "d", 3000),
+            Disk(8, "e", 1000, used: 1000)
         );
-        Assert.Equal((100, 5, 7), (chunks.Median, chunks.Hosts.Count, chunks.Disks));
+        Assert.Equal((1000, 5, 7), (chunks.Median, chunks.Hosts.Count, chunks.Disks));
         var sparse = Assert.Single(chunks.Sparse);
         Assert.Equal(
-            ("http://c:8889", "z0", 1, 9, 0),
+            ("http://c:8889", "z0", 1, 49, 451),
             (sparse.Host, sparse.Idc, sparse.Disks, sparse.Free, sparse.Used)
         );
+    }
+
+    /// <summary>Six hosts have 12 disks of 4 TB, and fifteen have 36 of 16 TB. The other disks are 30% full.</summary>
+    [Theory]
+    [InlineData(0, 30, false)]
+    [InlineData(0, 99, true)]
+    [InlineData(20, 99, true)]
+    public void HostIsJudgedByItsOwnSize(int odd, int percent, bool isShort)
+    {
+        var disks =
+            from host in Enumerable.Range(0, 21)
+            from disk in Enumerable.Range(0, host < 6 ? 12 : 36)
+            let size = host < 6 ? 232 : 931
+            let used = size * (host == odd ? percent : 30) / 100
+            select Disk((ulong)((host * 100) + disk + 1), $"h{host}", size - used, used);
+
+        Assert.Equal(isShort ? [$"http://h{odd}:8889"] : [], Hosts([.. disks]).Sparse.Select(host => host.Host));
     }
 
     /// <summary>clustermgr places units by the larger of the free and the oversold free chunk counts.</summary>
@@ -147,8 +161,8 @@ public sealed class VolumeTests
         Assert.Empty(chunks.GetReserves([]));
     }
 
-    private static DiskReading Disk(ulong id, string host, long free) =>
-        new(id, $"http://{host}:8889", "/data", "z0", "", false) { FreeChunks = free, UsedChunks = 0 };
+    private static DiskReading Disk(ulong id, string host, long free, long used = 0) =>
+        new(id, $"http://{host}:8889", "/data", "z0", "", false) { FreeChunks = free, UsedChunks = used };
 
     private static HostChunks Hosts(params DiskReading[] disks) =>
         new HostChunks(default, default).Add(new DiskBatch([.. disks], 9), default).Complete(default);

@@ -20,10 +20,11 @@ internal sealed partial record Interpolation(
     public string Of(string query) =>
         Variable()
             .Replace(
-                // The forecast of free space needs six hours of data. Tests have less, so use the displayed range.
+                // The forecast of free space needs a day of data. Tests have less, so use the displayed range.
                 query
-                    .Replace("offset 6h", "offset $__range", StringComparison.Ordinal)
-                    .Replace("/ 21600", "/ $__range_s", StringComparison.Ordinal),
+                    .Replace("offset 1d", "offset $__range", StringComparison.Ordinal)
+                    .Replace("[2d:1h]", "[2s:1s]", StringComparison.Ordinal)
+                    .Replace("[3d:1h]) / 86400", "[2s:1s]) / $__range_s", StringComparison.Ordinal),
                 match =>
                 {
                     var name = match.Groups[1].Value + match.Groups[2].Value;

@@ -27,13 +27,13 @@ public sealed class ThresholdTests
                 "Space left at this rate",
                 172_800,
                 "WritableSpaceCritical",
-                "< 2 * 86400 / 3600 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[3h])",
+                "< 2 * last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])",
                 "lasts < 2 * 86400"
             ),
             new("Space left at this rate", 1_209_600, "WritableSpaceRunway", "< 14 * 86400"),
             new("Lag of each peer", 1000, "PeerLagging", "> 1000") { Continuous = true },
-            new("Writable share", 0.05, "WritableSpaceCritical", "ratio[1h])) < 0.05"),
-            new("Writable share", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
+            new("Writable share", 0.05, "WritableSpaceCritical", "judged:ratio < 0.05"),
+            new("Writable share", 0.3, "WritableSpaceRunway", "ratio) < 0.3"),
             new("Free chunks by IDC", 0.1, "IdcBottleneck", "ratio < 0.1"),
             new(
                 "Disks by IDC/expired",
@@ -65,13 +65,13 @@ public sealed class ThresholdTests
             ),
             new("Clusters/worst volume", 1, PageKind.DataAtRisk, PageTrigger.VolumeAtRisk, "units left <= 0"),
             new("Clusters/broken disks", 1, PageKind.DiskBroken, PageTrigger.DiskBroken, "broken > 0"),
-            new("Clusters/writable", 0.05, "WritableSpaceCritical", "ratio[1h])) < 0.05"),
-            new("Clusters/writable", 0.3, "WritableSpaceRunway", "ratio < 0.3"),
+            new("Clusters/writable", 0.05, "WritableSpaceCritical", "judged:ratio < 0.05"),
+            new("Clusters/writable", 0.3, "WritableSpaceRunway", "ratio) < 0.3"),
             new(
                 "Clusters/space lasts",
                 172_800,
                 "WritableSpaceCritical",
-                "< 2 * 86400 / 3600 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[3h])",
+                "< 2 * last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])",
                 "lasts < 2 * 86400"
             ),
             new("Clusters/space lasts", 1_209_600, "WritableSpaceRunway", "< 14 * 86400"),
@@ -140,8 +140,8 @@ public sealed class ThresholdTests
     [Fact]
     public void ThresholdCheckDetectsAValueThatDiffersFromTheRule()
     {
-        Assert.False(new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio[1h])) < 0.06").IsInRule());
-        Assert.NotEqual(0.06, new DrawnThreshold("", 0.06, "WritableSpaceCritical", "ratio[1h])) < 0.05").ByRule());
+        Assert.False(new DrawnThreshold("", 0.06, "WritableSpaceCritical", "judged:ratio < 0.06").IsInRule());
+        Assert.NotEqual(0.06, new DrawnThreshold("", 0.06, "WritableSpaceCritical", "judged:ratio < 0.05").ByRule());
         Assert.Equal(1, new DrawnThreshold("", 1, "ServiceOffline", "> 0").ByRule());
         Assert.Equal("red", new DrawnThreshold("", 1, PageKind.DiskBroken, PageTrigger.DiskBroken, "> 0").Colour);
         Assert.Equal("yellow", new DrawnThreshold("", 1, "ServiceOffline", "> 0").Colour);

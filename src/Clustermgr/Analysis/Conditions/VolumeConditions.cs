@@ -162,7 +162,7 @@ internal static class VolumeConditions
             chunks?.Median is null ? null : !chunks.Sparse.IsEmpty,
             () =>
                 [
-                    "These hosts have less than a tenth of the free chunks of the median host: "
+                    "For their size, these hosts have less than a tenth of the free chunks of the median host: "
                         + string.Join(
                             ", ",
                             chunks!.Sparse.Take(Finding.MaxNames).Select(host => $"{host.Host} in {host.Idc}")

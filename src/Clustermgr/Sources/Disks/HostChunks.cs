@@ -40,7 +40,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>The median number of free chunks per writable host; null if there is no such host.</summary>
     public long? Median { get; private init; }
 
-    /// <summary>The hosts whose free chunks are below a tenth of the median, fullest first.</summary>
+    /// <summary>The hosts whose share of free chunks is below a tenth of the median share, fewest chunks first.</summary>
     public ImmutableArray<HostSpace> Sparse { get; private init; } = [];
 
     /// <summary>Returns the disks that are read-only, but not being dropped, by id.</summary>
@@ -149,6 +149,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
         }
         var free = writable.Select(host => host.Free).Order().ToList();
         var median = free[(free.Count - 1) / 2];
+        var minShare = writable.Select(host => host.FreeShare).Order().ElementAt((free.Count - 1) / 2) * Thresholds.SparseHostShare;
         return this with
         {
             At = at,
@@ -166,7 +167,7 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
             Sparse =
             [
                 .. writable
-                    .Where(host => median >= MinMedian && host.Free < median * Thresholds.SparseHostShare)
+                    .Where(host => median >= MinMedian && host.FreeShare < minShare)
                     .OrderBy(host => host.Free)
                     .ThenBy(host => host.Host, StringComparer.Ordinal),
             ],

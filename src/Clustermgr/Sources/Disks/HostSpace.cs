@@ -9,4 +9,7 @@ public sealed record HostSpace(string Host, string Idc, int Disks, long Free, lo
     public ImmutableArray<DiskChunks> Listed { get; init; } = [];
 
     public string Rack { get; init; } = "";
+
+    /// <summary>The share of its own chunks that can take a new unit.</summary>
+    internal double FreeShare => Free / Math.Max(1, Listed.Sum(disk => (double)disk.Used + disk.Free));
 }

@@ -47,6 +47,10 @@ internal sealed class AlertListing(ClusterRuleEvaluator evaluator)
         {
             Outranked = [.. namesakes.SelectMany(same => same.Skip(1))],
             PagesWithoutFor = evaluator.Rules.PagesWithoutFor,
+            SpaceLastsSeconds = at
+                .Store.Find("cluster_node_type:clustermgr_space_lasts:seconds")
+                .Find(series => series.Labels["node_type"] == "blobnode")
+                ?.At(at.Sample),
         };
     }
 

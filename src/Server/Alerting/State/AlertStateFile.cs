@@ -75,7 +75,7 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         storage.TryWrite(Name, text);
     }
 
-    /// <summary>Loads the saved state. Returns null if the file is missing, unusable or too old.</summary>
+    /// <summary>Loads the saved state. Returns null if the file is missing or unusable. Of an old one, only the samples still count.</summary>
     public SavedAlerts? Load(DateTimeOffset wall)
     {
         try
@@ -90,7 +90,7 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
                 throw new JsonException($"it is of version {version}, this program writes version {Version}");
             }
             var saved = StoredJson.Read(text, SavedAlertsJson.Default.SavedAlerts);
-            return saved.GetOutage(wall) > SavedAlerts.MaxAge ? null : saved;
+            return saved.GetOutage(wall) > SavedAlerts.MaxAge ? new(Version, saved.SavedAt, Sends: false, []) { Past = saved.Past } : saved;
         }
         catch (JsonException e)
         {

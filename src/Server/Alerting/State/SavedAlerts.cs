@@ -26,7 +26,7 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
     /// alert.</summary>
     public ImmutableArray<SavedSample> Memory { get; set; } = [];
 
-    /// <summary>The sample history that the rules of active alerts need.</summary>
+    /// <summary>The sample history that the forecasts and the rules of active alerts need.</summary>
     public ImmutableArray<SavedSeries> Past { get; set; } = [];
 
     /// <summary>The alerts delivered to each Alertmanager; empty in files written before version 1.1.</summary>

@@ -30,18 +30,19 @@ internal static class SavedInput
         }
     }
 
-    /// <summary>Returns the sample history for the state file; empty if no alert is active. With this history, a
-    /// restart looks to the rules like a few failed scrapes.</summary>
+    /// <summary>Returns the sample history for the state file: that of the forecasts, and more if an alert is active.
+    /// With this history, a restart looks to the rules like a few failed scrapes.</summary>
     public static IEnumerable<SavedSeries> GetSavedSeries(this ClusterRuleEvaluator evaluator)
     {
         var rules = FindRulesOfActiveAlerts(evaluator);
-        if (rules.Count == 0)
-        {
-            yield break;
-        }
-        var reads = rules.SelectMany(rule => rule.Reads);
-        var withHistory = reads.Where(read => read.NeedsHistory).Select(read => read.Metric).ToHashSet();
-        foreach (var metric in rules.SelectMany(rule => rule.Metrics).Union(evaluator.Rules.LongLookbackMetrics))
+        var withHistory = rules
+            .SelectMany(rule => rule.Reads)
+            .Where(read => read.NeedsHistory)
+            .Select(read => read.Metric)
+            .Concat(evaluator.Rules.DailyMetrics)
+            .ToHashSet();
+        var recent = rules.Count == 0 ? [] : evaluator.Rules.LongLookbackMetrics;
+        foreach (var metric in rules.SelectMany(rule => rule.Metrics).Union(recent).Union(withHistory))
         {
             foreach (var series in evaluator.Store.Find(metric))
             {

@@ -13,7 +13,7 @@ internal sealed record SavedSeries(string Metric, Dictionary<string, string> Lab
         var runs = series
             .GetRuns(0, times.Last)
             .Where(run => double.IsFinite(run.Value))
-            .Select(run => new[] { now - times[run.First], now - times[run.Last], run.Value });
+            .Select(run => new[] { Math.Round(now - times[run.First]), Math.Round(now - times[run.Last]), run.Value });
         return new(metric, series.Labels.Pairs.ToDictionary(), [.. runs]);
     }
 

@@ -98,7 +98,7 @@ internal static class VolumeScanFamilies
         ),
         PerCluster(
             "clustermgr_hosts_short_of_chunks",
-            "Nearly full blobnodes: those with under 10% of the median number of free chunks.",
+            "Nearly full blobnodes: those whose share of free chunks is under 10% of the median share.",
             $"{DiskSource} The value is 0 if the median blobnode has fewer than ten free chunks.",
             analysis =>
                 analysis.Snapshot.HostChunks is { Median: not null } chunks ? chunks.Sparse.Length : (double?)null

@@ -8,22 +8,19 @@ using Clustermgr.Sources;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Formatting;
-using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Web.Html;
 
 internal static class SummaryTiles
 {
-    private static readonly TimeSpan RateWindow = TimeSpan.FromHours(1);
-
     /// <summary>Free space that lasts less than this is highlighted, as there is too little time to buy
     /// disks.</summary>
     private static readonly TimeSpan LowTimeLeft = TimeSpan.FromDays(14);
 
     private static readonly TimeSpan MaxTimeLeft = TimeSpan.FromDays(365);
 
-    public static Markup Render(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
+    public static Markup Render(ClusterAnalysis analysis, double? spaceLastsSeconds)
     {
         var (up, members) = analysis.Raft.CountMembers();
         var broken = DiskFacts.CountOutOfService(analysis.Storage);
@@ -46,7 +43,7 @@ internal static class SummaryTiles
                 highlightDetail: silent > 0
             ),
             Switches(analysis.Snapshot),
-            Writable(analysis, samples),
+            Writable(analysis, spaceLastsSeconds),
         ]);
     }
 
@@ -118,7 +115,7 @@ internal static class SummaryTiles
         );
     }
 
-    private static Markup Writable(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
+    private static Markup Writable(ClusterAnalysis analysis, double? lastsSeconds)
     {
         var space = analysis.Raft.Leader?.Reading?.Blobnodes;
         var share =
@@ -126,34 +123,13 @@ internal static class SummaryTiles
             : DiskFacts.GetCapacity(analysis.Storage) is { } capacity && space?.Writable is { } writable
                 ? UiMessages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
             : Message.Verbatim("");
-        var left = GetTimeLeft(analysis, samples);
+        TimeSpan? left = lastsSeconds is { } seconds ? TimeSpan.FromSeconds(Math.Min(seconds, MaxTimeLeft.TotalSeconds)) : null;
         return Tile(
             UiMessages.Writable,
             HtmlText.Bytes(space?.Writable),
             left is { } time ? UiMessages.FullIn(share, FormatTimeLeft(time)) : share,
             space is { Writable: 0, Total: > 0 } || left < LowTimeLeft
         );
-    }
-
-    /// <summary>Estimates the time until the cluster is full from the last hour's growth, as the alert rules do. Null
-    /// with less than an hour of samples, or if usage is not growing.</summary>
-    public static TimeSpan? GetTimeLeft(ClusterAnalysis analysis, ImmutableArray<Sample> samples)
-    {
-        var from = analysis.Snapshot.WallClockAt - RateWindow;
-        var before = samples.LastOrDefault(sample => sample.At <= from);
-        if (
-            before.UsedBytes is not { } was
-            || analysis.Raft.Leader?.Reading?.Blobnodes
-                is not { Used: { } used, Writable: { } writable, Total: { } total and > 0 }
-            || DiskFacts.GetCapacity(analysis.Storage) is not { } capacity
-            || used <= was
-        )
-        {
-            return null;
-        }
-        var perSecond =
-            ((double)used - was) / (analysis.Snapshot.WallClockAt - before.At).TotalSeconds * capacity / total;
-        return TimeSpan.FromSeconds(Math.Min(writable / perSecond, MaxTimeLeft.TotalSeconds));
     }
 
     private static Message FormatTimeLeft(TimeSpan left) =>

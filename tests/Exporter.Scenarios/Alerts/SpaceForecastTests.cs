@@ -1,0 +1,186 @@
+using System.Globalization;
+
+namespace ClustermgrExporter.Scenarios.Alerts;
+
+/// <summary>Plays days and weeks of writes through the rules about space. Amounts are percent of the cluster, and times
+/// are hours since midnight of a Monday.</summary>
+public sealed class SpaceForecastTests
+{
+    private const string Page = "WritableSpaceCritical", Ticket = "WritableSpaceRunway";
+
+    /// <summary>As often as clustermgr counts the space.</summary>
+    private const int StepsPerHour = 12;
+
+    private static readonly AlertRules Rules = SelectRules(BuiltInRules.LoadShipped());
+
+    public static TheoryData<string, int> Weeks =>
+        [.. from shape in (string[])["even", "nightly", "office hours", "weekends off", "expiring"] from seed in Enumerable.Range(1, 3) select (shape, seed)];
+
+    [Theory]
+    [InlineData(25, 0.5, 6, 0)]
+    [InlineData(25, 0.5, 6, 4)]
+    [InlineData(19, 2, 2, 0)]
+    [InlineData(19, 2, 2, 0.7)]
+    public void BackupsThatExpireByDayRaiseNothing(double writable, double rate, double hours, double start) =>
+        Assert.Empty(Play(7 * 24, Fill(writable, at => Backup(at + 24 - start, rate, hours))));
+
+    [Fact]
+    public void ANightlyJobOpensTheTicketOnTheSecondDayAndKeepsItOpen()
+    {
+        var ticket = Assert.Single(Play(6 * 24, Fill(20, at => at % 24 < 4 ? 0.5 : 0)));
+
+        Assert.Equal((Ticket, 6 * 24), (ticket.Alert, ticket.To));
+        Assert.InRange(ticket.From, 24, 26);
+    }
+
+    [Fact]
+    public void WritesAroundTheClockPageWithinTheirFirstDay() =>
+        Assert.InRange(Play(96, Fill(25, at => at < 48 ? 0 : 0.5)).Single(alert => alert.Alert == Page).From - 48, 12, 20);
+
+    /// <summary>1.12.0 paged after 3.4 hours of such writes, and after 4.25 if it had only just started.</summary>
+    [Theory]
+    [InlineData(0, 4.25)]
+    [InlineData(10, 3.4)]
+    [InlineData(48.5, 3.4)]
+    public void ARunawayClientPagesWithinHours(double start, double within) =>
+        Assert.InRange(Play(start + 8, Fill(30, at => at < start ? 0 : 3)).Single(alert => alert.Alert == Page).From - start, 2, within);
+
+    /// <summary>The host has a fifteenth of the space, and of the data.</summary>
+    [Theory]
+    [InlineData(8)]
+    [InlineData(40)]
+    public void TheRepairOfAHostIsNoGrowth(double hours) =>
+        Assert.Empty(Play(72 + hours + 72, at => at < 72 ? new(75, 100) : new(70 + (5 * Math.Min(1, (at - 72) / hours)), 93.3)));
+
+    [Fact]
+    public void GrowthDuringARepairKeepsItsTicket()
+    {
+        var alerts = Play(7 * 24, at => new(72 + (at / 11) - (at is >= 72 and < 80 ? 80 - at : 0), at < 72 ? 100 : 99));
+
+        Assert.Equal((Ticket, 7 * 24), (Assert.Single(alerts).Alert, alerts[0].To));
+    }
+
+    /// <summary>A file system uses part of a new disk.</summary>
+    [Fact]
+    public void NewDisksAreNoGrowth() => Assert.Empty(Play(6 * 24, at => at < 48 ? new(88, 100) : new(90, 110)));
+
+    [Fact]
+    public void NewDisksCloseTheTicketAtOnce() =>
+        Assert.InRange(Assert.Single(Play(72, at => new(78 + (at / 12), at < 48 ? 100 : 160))).To, 47.5, 48.5);
+
+    [Fact]
+    public void SpaceThatWasFreedAndFillsAgainPagesInTime()
+    {
+        var alerts = Play(48 + 120, at => new(at < 48 ? 94 : 74 + ((at - 48) / 4.8), 100));
+
+        Assert.InRange(48 + (26 * 4.8) - alerts.Single(alert => alert.Alert == Page).From, 12, 72);
+    }
+
+    [Fact]
+    public void AGapADayAgoResolvesNothing()
+    {
+        var filling = Fill(29, _ => 0.35);
+
+        var alerts = Play(66, at => at is > 36 and < 40 ? null : filling(at)).Where(alert => alert.To > 41).ToList();
+
+        Assert.Equal([(Page, 66.0), (Ticket, 66.0)], alerts.Select(alert => (alert.Alert, alert.To)).Order());
+        Assert.All(alerts, alert => Assert.InRange(alert.From, 24, 42));
+    }
+
+    [Fact]
+    public void RestartsWithStorageLoseNoForecast()
+    {
+        using var folder = new TempFolder();
+        var input = Scrape(96, Fill(20, at => at % 24 < 4 ? 0.5 : 0));
+        HashSet<TimeSpan> restarts = [.. Enumerable.Range(1, 13).Select(i => TimeSpan.FromHours(i * 7.1))];
+
+        var restarted = input.EvaluateApart(Rules, (restarts, folder.Path));
+
+        Assert.Equal(Ticket, Assert.Single(restarted.Firings).Alert);
+        Assert.Equal($"{input.EvaluateApart(Rules)}", $"{restarted}");
+    }
+
+    [Theory]
+    [MemberData(nameof(Weeks))]
+    public void AGrowingClusterGetsOneTicketAWeekAheadAndAPageTwelveHoursAhead(string shape, int seed)
+    {
+        var random = new Random(seed + shape.Length * 10);
+        var perDay = seed == 1 ? 4 : 1 + (3 * random.NextDouble());
+        var space = Fill(40 + (10 * random.NextDouble()), GetRate(shape, perDay, random));
+        var full = Enumerable.Range(0, 80 * 24).First(hour => space(hour)!.Used >= 100) - 1;
+
+        var alerts = Play(full, space);
+
+        var ticket = Assert.Single(alerts, alert => alert.Alert == Ticket);
+        Assert.InRange(full - ticket.From, 7 * 24, 22 * 24);
+        Assert.Equal(full, ticket.To);
+        Assert.InRange(full - alerts.Last(alert => alert.Alert == Page).From, 12, 8 * 24);
+    }
+
+    [Theory]
+    [MemberData(nameof(Weeks))]
+    public void AClusterThatDoesNotGrowRaisesNothing(string shape, int seed)
+    {
+        var random = new Random(seed + shape.Length * 10);
+        var writes = GetRate(shape, 1 + (2 * random.NextDouble()), random);
+
+        // What a day has written expires evenly during that day.
+        var perHour = Enumerable.Range(0, 22).Select(day => Enumerable.Range(day * 24, 24).Average(hour => writes(hour))).ToList();
+        Assert.Empty(Play(21 * 24, Fill(22 + (6 * random.NextDouble()), at => writes(at) - perHour[(int)(at / 24)])));
+    }
+
+    /// <summary>Returns the growth per hour. Each hour is up to a tenth slower than planned.</summary>
+    private static Func<double, double> GetRate(string shape, double perDay, Random random)
+    {
+        var noise = Enumerable.Range(0, 81 * 24).Select(_ => 1 - (random.NextDouble() / 10)).ToList();
+        return at => noise[(int)at] * shape switch
+        {
+            "even" => perDay / 24,
+            "nightly" => at % 24 is >= 1 and < 5 ? perDay / 4 : 0,
+            "weekends off" when at % (7 * 24) >= 5 * 24 => 0,
+            "office hours" or "weekends off" => at % 24 is >= 9 and < 17 ? perDay / 8 : 0,
+            _ => (perDay / 24) + (Backup(at, 0.5, 6) / noise[(int)at]),
+        };
+    }
+
+    private static double Backup(double at, double rate, double hours) => at % 24 < hours ? rate : -rate * hours / (24 - hours);
+
+    private static Func<double, Space?> Fill(double writable, Func<double, double> rate)
+    {
+        List<double> used = [100 - writable];
+        return at =>
+        {
+            var step = (int)Math.Round(at * StepsPerHour);
+            while (used.Count <= step)
+            {
+                used.Add(used[^1] + (rate((used.Count - 0.5) / StepsPerHour) / StepsPerHour));
+            }
+            return new(Math.Min(used[step], 100), 100);
+        };
+    }
+
+    private static List<(string Alert, double From, double To)> Play(double hours, Func<double, Space?> space) =>
+        [.. Scrape(hours, space).EvaluateApart(Rules).Firings.Select(alert => (alert.Alert, alert.From.TotalHours, alert.To.TotalHours))];
+
+    private static InputSeries Scrape(double hours, Func<double, Space?> space)
+    {
+        var input = new InputSeries(TimeSpan.FromHours(1.0 / StepsPerHour));
+        for (var step = 0; step <= hours * StepsPerHour; step++)
+        {
+            input.Add(
+                space((double)step / StepsPerHour) is var (used, total)
+                    ? [Line("total", total), Line("used", used), Line("free", total - used), Line("writable", total - used)]
+                    : []
+            );
+        }
+        return input;
+
+        static KeyValuePair<string, string> Line(string kind, double percent) =>
+            new($"clustermgr_space_{kind}_bytes{{cluster=\"a\",node_type=\"blobnode\"}}", Math.Round(percent * 1e12).ToString(CultureInfo.InvariantCulture));
+    }
+
+    private static AlertRules SelectRules(AlertRules all) =>
+        all.Where(all.All.Where(rule => rule.ShortName is Page or Ticket).SelectMany(all.GetChain).ToHashSet().Contains);
+
+    private sealed record Space(double Used, double Total);
+}
