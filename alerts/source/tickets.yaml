@@ -46,13 +46,15 @@ groups:
   - record: cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly
     expr: |
       max by (cubefs_cluster, exported_cluster, node_type) (label_replace(
-        clustermgr_space_used_bytes and on () vector(time() % 3600) < 900, "cubefs_cluster", "$1", "cluster", "(.+)"))
+        clustermgr_space_used_bytes and clustermgr_space_used_bytes * 0 + time() % 3600 < 900,
+        "cubefs_cluster", "$1", "cluster", "(.+)"))
       unless last_over_time(cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly[30m])
 
   - record: cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly
     expr: |
       max by (cubefs_cluster, exported_cluster, node_type) (label_replace(
-        clustermgr_space_free_bytes and on () vector(time() % 3600) < 900, "cubefs_cluster", "$1", "cluster", "(.+)"))
+        clustermgr_space_free_bytes and clustermgr_space_free_bytes * 0 + time() % 3600 < 900,
+        "cubefs_cluster", "$1", "cluster", "(.+)"))
       unless last_over_time(cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly[30m])
 
   # The share of all space that was filled in the last day: the rise in used space or the fall in free space, whichever

@@ -26,7 +26,7 @@ var quick = args.Contains("--quick");
 var verbs = args.Where(arg => arg is not ("--quick" or "--beside" or "--record")).ToList();
 if (verbs is ["all"] or [])
 {
-    verbs = ["request", "parse", "render", "scrape", "serve", "concurrent", "start", "scan", "poll", "linear"];
+    verbs = ["request", "parse", "render", "scrape", "serve", "concurrent", "start", "scan", "find", "poll", "linear"];
 }
 using var interrupted = new CancellationTokenSource();
 Console.CancelKeyPress += (_, press) =>
@@ -58,6 +58,7 @@ foreach (var verb in verbs)
         "linear" => await LinearityBenchmark.RunAsync(quick, ct),
         "concurrent" => await ConcurrentScrapeBenchmark.RunAsync(quick, ct),
         "scan" => await ScanBenchmark.RunAsync(quick, ct),
+        "find" => await FindBenchmark.RunAsync(ct),
         "start" => await StartBenchmark.RunAsync(quick, ct),
         "site" => await SiteBenchmark.RunAsync(ct),
         "scale" => await ScaleBenchmark.RunAsync(quick, ct),
@@ -99,7 +100,7 @@ static bool Refuse(string verb)
 {
     Console.Error.WriteLine(
         $"no such benchmark: {verb}; there are request, parse, render, scrape, serve, concurrent, poll, linear, "
-            + "scan, scale, versus, check, fleet and all"
+            + "scan, find, scale, versus, check, fleet and all"
     );
     return false;
 }

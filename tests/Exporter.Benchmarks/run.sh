@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the exporter's benchmarks. docs/performance.md explains the results.
-#   run.sh [request|parse|render|scrape|serve|concurrent|poll|linear|start|scan|all] [--quick] [--beside]
+#   run.sh [request|parse|render|scrape|serve|concurrent|poll|linear|start|scan|find|all] [--quick] [--beside]
 #   run.sh scale [--quick]
 #   run.sh check [--quick] [--record]
 #   run.sh site
@@ -19,7 +19,7 @@ cd "$(dirname "$0")/../.."
 verb=${1:-all} beside=no
 for argument in "$@"; do [ "$argument" = --beside ] && beside=yes; done
 case $verb in
-  request | parse | render | scrape | serve | concurrent | poll | linear | start | scan | site | scale | versus | check | fleet | all) ;;
+  request | parse | render | scrape | serve | concurrent | poll | linear | start | scan | find | site | scale | versus | check | fleet | all) ;;
   *)
     sed -n 's/^#   /usage: /p' "$0" >&2
     exit 2
@@ -40,7 +40,7 @@ install_programs() {
 
 dotnet build tests/Exporter.Benchmarks -c Release -v quiet --nologo
 case $verb in
-  serve | concurrent | poll | linear | start | scan | site | versus | check | all)
+  serve | concurrent | poll | linear | start | scan | find | site | versus | check | all)
     case $verb in serve | all) install_programs ;; esac
     # Publish the exporter as the Dockerfile does, unless EXPORTER already names a published binary.
     if [ -z "${EXPORTER:-}" ]; then

@@ -11,7 +11,11 @@ internal static class UiMessages
     public static Message Clusters => Of($"Clusters");
     public static Message Runbooks => Of($"Runbooks");
     public static Message Alerting => Of($"Alerting");
-    public static Message Reference => Of($"Reference");
+    public static Message Alerts => Of($"Alerts");
+    public static Message Manual => Of($"Manual");
+    public static Message NoAlert => Of($"No alert fires or is pending.");
+    public static Message CopyAsMarkdown => Of($"Copy as Markdown");
+    public static Message SeeCurrentState => Of($"This page does not refresh: see the current state.");
     public static Message Metrics => Of($"Metrics");
     public static Message AllClusters => Of($"All clusters");
     public static Message CopyAsText => Of($"Copy as text");
@@ -390,9 +394,25 @@ internal static class UiMessages
     public static Message NoBlobnode => Of($"No blobnode is registered.");
 
     public static Message FullestHosts(int shown, string all) =>
-        Of($"The {shown} fullest of {all} hosts; disk list shows all");
+        Of($"{shown} of {all} hosts, unhealthy ones first, then the fullest; the search finds the others");
 
-    public static Message DisksOf(string host) => Of($"Disks of {host}, the fullest first");
+    public static Message DisksOf(string host) => Of($"Disks of {host}");
+
+    public static Message DiskIs(Message state) => Of($"disk {state}");
+
+    public static Message RunbookOf(string alert) => Of($"Runbook of {alert}");
+
+    public static Message EventsOmitted(int count) => Of($"Events omitted from the middle: {count}.");
+
+    // The search for a host or a disk
+    public static Message FindHostOrDisk => Of($"Find a host or a disk");
+    public static Message AddressPathOrId => Of($"address, path or disk id");
+    public static Message MayItBeStopped => Of($"May the machine be stopped?");
+    public static Message MayBePulled => Of($"May be pulled");
+    public static Message NoHostOrDiskMatches => Of($"No host or disk matches.");
+    public static Message DisksAreNotListed => Of($"The normal disks have not been listed lately, and are missing.");
+
+    public static Message MoreHostsMatch(string count) => Of($"More hosts match: {count}. Add the address.");
 
     public static Message SwitchesUnknown => Of($"Unknown, because no recent read succeeded:");
     public static Message SwitchesNotRead => Of($"The switches were not read yet.");

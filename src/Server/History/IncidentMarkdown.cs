@@ -10,8 +10,26 @@ internal static partial class IncidentMarkdown
 
     public static string Format(IncidentRecord incident)
     {
+        string[] lines =
+        [
+            $"# {Escape($"{incident.Cluster}: {incident.Title}")}",
+            "",
+            $"| Incident | {incident.Id} |",
+            "|---|---|",
+            .. ListFacts(incident).Select(fact => $"| {fact.Name} | {Escape(fact.Value)} |"),
+            "",
+            "| Time (UTC) | Event |",
+            "|---|---|",
+            .. ListTimeline(incident).Select(entry => $"| {FormatTime(entry.At)} | {Escape(entry.Text)} |"),
+            .. incident.Omitted > 0 ? (string[])["", $"Entries omitted from the middle: {incident.Omitted}."] : [],
+        ];
+        return $"{string.Join('\n', lines)}\n";
+    }
+
+    public static (string Name, string Value)[] ListFacts(IncidentRecord incident)
+    {
         var subjects = incident.Subjects.IsEmpty ? "" : $" ({string.Join(", ", incident.Subjects)})";
-        (string Name, string Value)[] facts =
+        return
         [
             ("Cause", $"{incident.Cause}{subjects}"),
             ("Worst impact", DescribeImpact(incident.Impact)),
@@ -37,23 +55,9 @@ internal static partial class IncidentMarkdown
                 incident.Alerts.IsEmpty ? "none" : string.Join(", ", incident.Alerts.Select(alert => alert.Name))
             ),
         ];
-        string[] lines =
-        [
-            $"# {Escape($"{incident.Cluster}: {incident.Title}")}",
-            "",
-            $"| Incident | {incident.Id} |",
-            "|---|---|",
-            .. facts.Select(fact => $"| {fact.Name} | {Escape(fact.Value)} |"),
-            "",
-            "| Time (UTC) | Event |",
-            "|---|---|",
-            .. ListEntries(incident)
-                .OrderBy(entry => entry.At)
-                .Select(entry => $"| {FormatTime(entry.At)} | {Escape(entry.Text)} |"),
-            .. incident.Omitted > 0 ? (string[])["", $"Entries omitted from the middle: {incident.Omitted}."] : [],
-        ];
-        return $"{string.Join('\n', lines)}\n";
     }
+
+    public static IEnumerable<TimelineEntry> ListTimeline(IncidentRecord incident) => ListEntries(incident).OrderBy(entry => entry.At);
 
     public static string FormatTime(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);

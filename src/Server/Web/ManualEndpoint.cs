@@ -37,18 +37,14 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             : registry.Find(clusterName) is { } poller
                 ? Fill(poller.Publication.Status, poller.Cluster, member, ref html)
             : Tag.Paragraph("quiet", UiMessages.ClusterNotConfigured(Quoted.From(clusterName)), ".");
+        if (clusterName.Length > 0)
+        {
+            var kept = QueryString.Create(query.Where(pair => pair.Key is "cluster" or "member"));
+            html = DocumentLink().Replace(html, link => link.Value + WebUtility.HtmlEncode(kept.Value));
+        }
         return new HtmlLayout(telemetryPath)
         {
-            Title = file switch
-            {
-                WebPaths.RunbooksFile => UiMessages.Runbooks,
-                WebPaths.OperationsFile => Message.Verbatim("Operations"),
-                "alerting.md" or "alerting-reference.md" => UiMessages.Alerting,
-                "sidecars.md" => Message.Verbatim("Sidecars"),
-                "upgrading.md" => Message.Verbatim("Upgrading"),
-                "limits.md" => Message.Verbatim("Limits"),
-                _ => Message.Verbatim("Metrics reference"),
-            },
+            Title = GetTitle(file),
             Language = isChinese ? Language.Chinese : Language.English,
             Main = Markup.Join([Links(isChinese, clusterName, member), note, Markup.FromHtml(html)]),
             Class = file == WebPaths.RunbooksFile ? "runbooks entries" : "runbooks",
@@ -56,8 +52,22 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         }.WriteAsync(context);
     }
 
-    /// <summary>Renders the links to the cluster's page, to all runbooks, and to the other language.</summary>
-    private Markup? Links(bool isChinese, string cluster, string member)
+    private static Message GetTitle(string file) =>
+        file switch
+        {
+            WebPaths.RunbooksFile => UiMessages.Runbooks,
+            WebPaths.OperationsFile => Message.Verbatim("Operations"),
+            "alerting.md" => UiMessages.Alerting,
+            "alerting-reference.md" => Message.Verbatim("Alerting reference"),
+            "sidecars.md" => Message.Verbatim("Sidecars"),
+            "upgrading.md" => Message.Verbatim("Upgrading"),
+            "limits.md" => Message.Verbatim("Limits"),
+            _ => Message.Verbatim("Metrics reference"),
+        };
+
+    /// <summary>Renders the links to the cluster's page, and to the other pages of the manual. The runbooks link to all
+    /// their entries and to the other language instead.</summary>
+    private Markup Links(bool isChinese, string cluster, string member)
     {
         var query = $"cluster={Uri.EscapeDataString(cluster)}";
         var back =
@@ -66,7 +76,14 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                 : null;
         if (file != WebPaths.RunbooksFile)
         {
-            return back is null ? null : Tag.Paragraph("up", back);
+            var pages =
+                from page in WebPaths.Documents
+                let url = cluster.Length > 0 ? $"{page}?{query}" : page
+                select Tag.Plain("li", Tag.Create("a", [("href", url), ("aria-current", page == file ? "page" : null)], GetTitle(page)));
+            return Markup.Join([
+                back is null ? null : Tag.Paragraph("up", back),
+                Tag.Create("nav", [("class", "manual"), ("aria-label", UiMessages.Manual)], Tag.Plain("ul", [.. pages])),
+            ]);
         }
         var (language, name, whole) = isChinese
             ? ("en", "English", "全部条目")
@@ -99,7 +116,9 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                     + WebUtility.HtmlEncode(filler.Fill(WebUtility.HtmlDecode(code.Groups["text"].Value)))
             );
         var ofLeader = filler.Leader is { } leader ? UiMessages.LeaderWhenLoaded(leader) : UiMessages.ReplaceLeader;
+        var live = Tag.Link($"./?cluster={Uri.EscapeDataString(cluster.Name)}", UiMessages.SeeCurrentState);
         return Markup.Join([
+            status.Incidents.IsEmpty ? null : Tag.Paragraph("notice", UiMessages.AsOf(TimeText.At(status.Snapshot.WallClockAt)), " ", live),
             .. status.Incidents.Select(incident => IncidentView.RenderAlone(status, incident)),
             Tag.Paragraph("quiet", UiMessages.CommandsAreFor(cluster.Name, members), " ", ofLeader),
         ]);
@@ -158,6 +177,9 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                 where heading.Level == 2
                 select (heading.GetAttributes().Id, string.Concat(heading.Inline!.Descendants<LiteralInline>())),
         };
+
+    [GeneratedRegex("""(?<=<a href=")[\w-]+\.md""")]
+    private static partial Regex DocumentLink();
 
     /// <summary>Matches a code block, or inline code with several words. A single word is a term, not a
     /// command.</summary>

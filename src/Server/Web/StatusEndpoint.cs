@@ -28,6 +28,7 @@ internal sealed class StatusEndpoint(
             : null;
         var status =
             (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
+            : context.Request.Query.ContainsKey("alerts") ? CreateAlertsPage(registry.Statuses)
             : selected is not null ? Detail(selected, clusters.Length == 1, context.Request.Query)
             : requested.Length > 0 ? CreateUnknownPage(clusters, requested)
             : List(registry.Statuses, ListQuery.Parse(context.Request.Query));
@@ -54,7 +55,7 @@ internal sealed class StatusEndpoint(
             [.. registry.Incidents.List(poller.Cluster.Name)],
             alone,
             range,
-            query["host"].ToString()
+            query["find"].ToString()
         );
         return new(telemetryPath)
         {
@@ -65,6 +66,24 @@ internal sealed class StatusEndpoint(
             Refresh = new(status.Snapshot.WallClockAt, poller.Interval),
         };
     }
+
+    private HtmlLayout CreateAlertsPage(ImmutableArray<ClusterStatus> clusters) =>
+        new(telemetryPath)
+        {
+            Title = UiMessages.Alerts,
+            Level = clusters.IsEmpty ? StatusLevel.Unknown : clusters.Min(VerdictText.GetLevel),
+            Links = LinkList.Render(registry.Links, peers, null),
+            Main = Markup.Join([
+                Notices(),
+                new AllAlertsTemplate
+                {
+                    Clusters = [.. clusters.Where(cluster => !cluster.Alerts.IsEmpty).OrderByDescending(cluster => cluster.Urgency)],
+                    OfExporter = exporter.Telemetry.Alerting.Current?.Alerts.RemoveAll(alert => registry.Find(alert.Labels.GetValueOrDefault("cluster", "")) is not null) ?? [],
+                },
+                Alerts(),
+            ]),
+            Refresh = new(clusters.Max(status => (DateTimeOffset?)status.Snapshot.WallClockAt), registry.Interval),
+        };
 
     private HtmlLayout CreateIncidentPage(string id)
     {

@@ -142,7 +142,7 @@ public sealed class LeaderEligibilityTests
             analysis =>
             {
                 Assert.Matches(
-                    @"^b knows (\d+10 volumes, and the leader \d+50|\d+60 volumes, and the leader \d+00),",
+                    @"^b knows (\d+10 volumes, and [ac] \d+50|\d+60 volumes, and [ac] \d+00),",
                     Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberDiffers)).Text
                 );
                 Assert.NotNull(analysis.Raft.Peers[1].IneligibleReason);
@@ -150,22 +150,23 @@ public sealed class LeaderEligibilityTests
         );
 
     [Theory]
-    [InlineData(100, 61, true)]
-    [InlineData(61, 100, false)]
-    [InlineData(0, 100, false)]
-    public void OnlyAMemberThatKnowsFewerVolumesThanTheLeaderIsToBeEmptied(long known, long own, bool isEmptied)
+    [InlineData(100, 61, "b")]
+    [InlineData(61, 100, "c")]
+    [InlineData(0, 100, "c")]
+    public void OnlyAFollowerThatKnowsFewerVolumesIsToBeEmptied(long known, long own, string emptied)
     {
         var snapshot = Healthy()
             .Says(0, Leader(1, 5, [1, 2, 3], 2000) with { Volumes = new() { Total = known } })
             .Says(1, Follower(2, 5, 1, 2000) with { Volumes = new() { Total = own } })
             .Says(2, Follower(3, 5, 1, 2000) with { Volumes = new() { Total = known } });
 
-        var found = Assert.Single(
-            ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.FindHolding(ConditionKind.MemberDiffers)
-        );
+        var found = ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.FindHolding(ConditionKind.MemberDiffers).ToList();
 
-        Assert.Equal(isEmptied, found.Text.Contains("with empty metadata directories", StringComparison.Ordinal));
-        Assert.Equal(!isEmptied, found.Text.Contains("the leader may have lost metadata", StringComparison.Ordinal));
+        Assert.Equal([emptied], Find("with empty metadata directories"));
+        Assert.Equal(known < own ? ["a"] : [], Find("transfer leadership to b"));
+
+        IEnumerable<string> Find(string advice) =>
+            found.Where(one => one.Text.Contains(advice, StringComparison.Ordinal)).Select(one => one.Subject.Member);
     }
 
     /// <summary>The analysis after each response, from the third round on. Ten volumes are created a second, with two

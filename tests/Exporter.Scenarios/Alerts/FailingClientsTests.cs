@@ -109,6 +109,27 @@ public sealed class FailingClientsTests
                 )
         );
 
+    [Fact]
+    public void TheStatusNeverSaysThatRequestsSucceedWhileWritesFail()
+    {
+        var failing = 0;
+
+        Watch(
+            5,
+            "0:01 traffic 1; 2:00 process ACCESS stranded",
+            (_, analysis) =>
+            {
+                if (analysis.Clients.Shown.Writes?.Answer == ClientCan.No)
+                {
+                    failing++;
+                    Assert.DoesNotContain("succeed now", analysis.Evaluated().Verdict.Text, StringComparison.Ordinal);
+                }
+            }
+        );
+
+        Assert.NotEqual(0, failing);
+    }
+
     [Theory]
     [InlineData(Waves, "Read the log of")]
     [InlineData(WavesOfOneService, "Restore connectivity")]

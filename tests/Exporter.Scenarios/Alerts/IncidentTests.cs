@@ -207,8 +207,7 @@ public sealed class IncidentTests
     {
         var firings = Matrix.Timeline(Incidents.Named("all-proxies-die-and-the-exporter-restarts")).Firings;
 
-        // Each of the three IDCs has its symptom, and they share one Outage.
-        Assert.Equal(4, firings.Length);
+        Assert.Single(firings);
         Assert.All(
             firings,
             firing => Assert.True(firing.From.TotalMinutes < 5 && firing.To >= TimeSpan.FromMinutes(8))

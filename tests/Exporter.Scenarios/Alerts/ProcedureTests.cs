@@ -61,7 +61,7 @@ public sealed class ProcedureTests
     }
 
     [Fact]
-    public void ReplacingAMemberEndsWithTheReloadThatTheExporterNeeds()
+    public void ReplacingAMemberHasTheReloadThatTheExporterNeeds()
     {
         const string Steps = "0:30 remove 3; 0:35 kill 3; 1:00 voter 4; 1:00 start 4; 2:00 exporters watch 1 2 4";
         List<bool> mismatches = [];
@@ -72,7 +72,7 @@ public sealed class ProcedureTests
         );
 
         Assert.Equal((true, false), (mismatches[^4], mismatches[^1]));
-        Assert.Matches(@"(?m)^6\. Update the member's address.*\[reload\]", AlertFiles.Text("docs/operations.md"));
+        Assert.Matches(@"(?m)^4\. In the exporter's configuration, replace .*\[reload\]", AlertFiles.Text("docs/operations.md"));
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class ProcedureTests
 
         var advice = ClusterAnalysis.FromSnapshot(snapshot).Incidents[0].Instructions.First();
 
-        var quoted = Regex.Match(AlertFiles.Text("docs/operations.md"), "`status` says \"(.+?)\" meanwhile");
+        var quoted = Regex.Match(AlertFiles.Text("docs/operations.md"), "Ignore \"(.+?)\" in `status`");
         Assert.StartsWith($"{quoted.Groups[1]} on c", $"{advice}", StringComparison.Ordinal);
     }
 

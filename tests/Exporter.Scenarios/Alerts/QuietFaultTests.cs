@@ -18,7 +18,7 @@ public sealed class QuietFaultTests
     [InlineData("0:00 traffic 0.1; 0:00 blobs 1 missing 20", null)]
     public void WritesThatMissAUnitWithoutAKnownFaultAreFound(string steps, string? host)
     {
-        var analysis = Play("2:30", steps, "access");
+        var analysis = Play("4:00", steps, "access");
 
         Assert.Equal(
             host,
@@ -146,6 +146,22 @@ public sealed class QuietFaultTests
             outlook,
             $"{ProgressFacts.DescribeOutlook(storage, ProgressFacts.GetDisksInProgress(storage).Single())}"
         );
+    }
+
+    [Theory]
+    [InlineData(HostsReturn, "12:00")]
+    [InlineData("1:00 host z0 off; 1:00 host z1 off; 1:00 host z2 off", "4:00")]
+    [InlineData("1:00 host z0 off; 1:00 host z1 off; 1:00 host z2 off; 1:00 service PROXY off; 1:00 service SCHEDULER off", "5:00")]
+    public void Dbg(string steps, string len)
+    {
+        var (last, all) = ("", steps + "\n");
+        Play(len, steps, "refresh=300", a =>
+        {
+            var t = $"{a.Clients.Shown.Writes?.Answer} {a.Clients.Writes?.Obstacle} silent={a.Services.FindSilentBlobnodes().Count} pages={a.Paging.Open.Length} " + string.Join("|", a.Incidents.Select(i => i.Cause + ":" + string.Join(",", i.Remediation.Select(r => r.Action))));
+            all += t == last ? "" : $"{a.Snapshot.At:mm:ss} {t}\n";
+            last = t;
+        });
+        Assert.Fail(all);
     }
 
     private static ImmutableArray<RemediationStep> FindAdvice(ClusterAnalysis analysis) =>

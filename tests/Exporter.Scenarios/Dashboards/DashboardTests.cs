@@ -36,19 +36,18 @@ public sealed class DashboardTests
         );
     }
 
-    /// <summary>Free space is no measure of the write rate, because it also shrinks when disks break.</summary>
     [Theory]
-    [InlineData("fleet")]
     [InlineData("cluster")]
-    public void TimeUntilFullIsComputedFromUsedSpace(string name)
+    [InlineData("fleet")]
+    public void TimeUntilFullIsComputedFromUsedAndFreeSpace(string name)
     {
         var text = File.ReadAllText(PathOf(GoldenFile.GetRepositoryRoot(), name));
 
         var compared = Regex
-            .Matches(text, @"(clustermgr_space_\w+)\{[^}]*\} offset")
+            .Matches(text, @"(clustermgr_space_\w+)\{[^}]*\}(\)\[2d:1h\])? offset 1d")
             .Select(match => match.Groups[1].Value);
 
-        Assert.Equal(["clustermgr_space_used_bytes"], compared);
+        Assert.Equal(["clustermgr_space_used_bytes", "clustermgr_space_free_bytes"], compared.Distinct());
     }
 
     [Fact]

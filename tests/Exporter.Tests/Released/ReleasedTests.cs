@@ -91,7 +91,8 @@ public sealed class ReleasedTests
             .Select(alert => alert.Name[BuiltInRules.Prefix.Length..]);
 
         Assert.NotEmpty(Lines($"{version}/tickets.txt"));
-        Assert.Empty(Lines($"{version}/tickets.txt").Except(today));
+        // LeaderNotListed has become a trigger of the page MonitoringBlind, as the changelog says.
+        Assert.Equal(["LeaderNotListed"], Lines($"{version}/tickets.txt").Except(today));
     }
 
     [Theory]

@@ -93,7 +93,7 @@ public static class IncidentFinder
         {
             found.Add(CreateOfClients(analysis, writes, reads));
         }
-        return [.. QuorumAdvice.Apply(found).OrderBy(incident => incident.Impact)];
+        return [.. QuorumAdvice.Apply(found).OrderBy(incident => (incident.IsOver, incident.Impact))];
     }
 
     /// <summary>The incident of one hung or failed disk. If a larger incident covers the disk, such as a blocked

@@ -31,7 +31,8 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
         );
 
     /// <summary>The services and IDCs that probes have reached. Blobnodes are excluded if none responds any more,
-    /// because a new firewall is more likely than the loss of all blobnodes.</summary>
+    /// because a new firewall is more likely than the loss of all blobnodes. If nothing else responds either, all are.
+    /// Their heartbeats then decide.</summary>
     public IReadOnlySet<(string Service, string Idc)> Reached { get; } = FindReached(all);
 
     public IReadOnlySet<ulong> LoadedDisks => field ??= all.SelectMany(host => host.Probes.LoadedDisks).ToHashSet();
@@ -45,6 +46,10 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
     private static HashSet<(string, string)> FindReached(ImmutableArray<HostRecord> all)
     {
         var isAnyBlobnodeReached = all.Any(host => host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers });
+        if (all.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true }) && !all.Any(host => host.Probes.Verdict == ProbeOutcome.Answers))
+        {
+            return [];
+        }
         return
         [
             .. all.Where(host => host.Probes.HasAnswered && (isAnyBlobnodeReached || !host.IsBlobnode))

@@ -42,37 +42,15 @@ internal sealed record DiskReport(
         var analysis = collector.State.Analysis;
         var snapshot = analysis.Snapshot;
         var progress = snapshot.Disks.Progress.GetValueOrDefault(id);
-        var beforeStart = $"before the blobnode starts again, take {listed.Disk.Path} out of disks in its file";
-        var (mayBePulled, reason) = (listed.State, units) switch
+        var (mayBePulled, reason) = PullDecision.Decide(listed.State, units, listed.Disk.Path);
+        if (newer is not null)
         {
-            _ when newer is not null => (
-                (bool?)false,
-                $"replaced by disk {newer.Disk.Id}, which is there now: do not pull it"
-            ),
-            (_, null) => (null, "its units cannot be counted now"),
-            (DiskState.Repaired, 0) => (
-                true,
-                $"no unit of any volume is on it, and none will be; {beforeStart}, or put a new disk there"
-            ),
-            (DiskState.Dropped, 0) => (true, $"no unit of any volume is on it, and none will be; {beforeStart}"),
-            (DiskState.Repaired or DiskState.Dropped, _) => (
-                false,
-                "volumes still have units on it, and no task is moving them"
-            ),
-            (DiskState.Normal, 0) => (
-                false,
-                "no unit of any volume is on it, and new ones may be placed there: drop it first"
-            ),
-            (DiskState.Broken or DiskState.Repairing, 0) => (
-                true,
-                $"no unit of any volume is on it; {beforeStart}, or put a new disk there once it is repaired"
-            ),
-            (_, 0) => (true, $"no unit of any volume is on it; {beforeStart}"),
-            (DiskState.Broken or DiskState.Repairing, _) => (false, "its repair has not finished"),
-            (DiskState.Dropping, _) => (false, "its units are still being moved"),
-            _ when printProgress is null => (false, "it is in use"),
-            _ => await EvaluateRemovalAsync(),
-        };
+            (mayBePulled, reason) = (false, $"replaced by disk {newer.Disk.Id}, which is there now: do not pull it");
+        }
+        else if (reason == PullDecision.InUse && printProgress is not null)
+        {
+            (mayBePulled, reason) = await EvaluateRemovalAsync();
+        }
         return new(
             CommandJson.AdminVersion,
             snapshot.Cluster,

@@ -28,13 +28,17 @@ internal static partial class CommandText
     }
 
     /// <summary>Returns the command that performs a remediation step, or an empty string if there is none.</summary>
-    public static string GetCommand(RemediationStep remedy, ClusterSnapshot snapshot)
+    public static string GetCommand(RemediationStep remedy, ClusterSnapshot snapshot) =>
+        GetArguments(remedy) is { } subcommand ? Create(subcommand, snapshot) : "";
+
+    /// <summary>Completes a subcommand and its arguments with the program and the cluster.</summary>
+    public static string Create(string subcommand, ClusterSnapshot snapshot)
     {
         var cluster =
             snapshot.Settings.CommandFlags.Length > 0
                 ? snapshot.Settings.CommandFlags
                 : $"--cluster={ShellText.Quote(snapshot.Cluster)}";
-        return GetArguments(remedy) is { } subcommand ? AddInvocation($"{Program} {subcommand} {cluster}") : "";
+        return AddInvocation($"{Program} {subcommand} {cluster}");
     }
 
     /// <summary>Returns the subcommand and arguments for a remediation step, or null if there is no command.

@@ -41,11 +41,10 @@ internal readonly record struct AlertCounts(int FiringPages, int PendingPages, i
 
     /// <summary>Returns a key that sorts clusters by impact, then by their alerts; 0 if healthy.</summary>
     /// <param name="worst">The impact of the worst incident; null without an incident.</param>
-    /// <param name="isOver">Whether the alerts only outlast a fault that is gone.</param>
-    public int GetUrgency(VerdictKind verdict, Impact? worst, bool isOver = false)
+    public int GetUrgency(VerdictKind verdict, Impact? worst)
     {
         var impact = worst ?? (verdict == VerdictKind.Unknown ? Impact.ClientsSoon : Impact.None);
-        if (impact == Impact.None && Pages > 0 && !isOver)
+        if (impact == Impact.None && Pages > 0)
         {
             impact = Impact.LessRedundancy;
         }

@@ -66,7 +66,11 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
     public bool IsOver => Incidents.IsEmpty && Firing.Any() && Firing.All(IsFaultGone);
 
-    public int Urgency => Counts.GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact, IsOver);
+    /// <summary>Sorts a fault that is over after all live ones, whatever still fires for it.</summary>
+    public int Urgency =>
+        IsOver ? 1
+        : Incidents is [{ IsOver: true }] && Alerts.All(alert => alert.Incident is not null) ? 2
+        : Counts.GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact);
 
     private bool IsEvaluated => Snapshot.PolledOnce && Evaluated is not null;
 
@@ -92,7 +96,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     }
 
     /// <summary>Whether a firing alert only waits to resolve.</summary>
-    private bool IsFaultGone(Alert alert)
+    public bool IsFaultGone(Alert alert)
     {
         if (alert.FiredAt is null)
         {

@@ -44,11 +44,13 @@ export function textOf(main, address, stale) {
   if (stale) lines.unshift(stale);
   lines.push(`as of ${main.dataset.at}, ${address}`, '');
   for (const incident of main.querySelectorAll('.incident')) {
-    lines.push(text(incident.querySelector('h2, h3')));
+    lines.push(...[...incident.querySelectorAll(':scope > :is(h2, h3, .since, .risk)')].map(text));
     for (const step of incident.querySelectorAll('.now li')) {
       const command = step.querySelector('code');
       lines.push(`- ${text(step.firstChild)}${command ? ` ${text(command)}` : ''}`);
     }
+    for (const term of incident.querySelectorAll('.now dt')) lines.push(`${text(term)}: ${text(term.nextElementSibling)}`);
+    for (const link of incident.querySelectorAll('.steps a')) lines.push(`${text(link)}: ${link.href}`);
     lines.push('');
   }
   for (const finding of main.querySelectorAll('.findings > li')) {

@@ -18,6 +18,9 @@ export function morph(old, fresh) {
     return old;
   }
   if (old.dataset?.key !== undefined && old.isEqualNode(fresh)) return old; // Most list rows are unchanged.
+  // The reader decides what is open. A field keeps what is being typed, and otherwise follows the URL.
+  if (old.nodeName === 'DETAILS') fresh.open = old.open;
+  if (old.type === 'search' && old !== document.activeElement && old.defaultValue !== fresh.defaultValue) old.value = fresh.defaultValue;
   for (const { name } of [...old.attributes]) if (!fresh.hasAttribute(name)) old.removeAttribute(name);
   for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
   morphChildren(old, [...fresh.childNodes]);

@@ -3,6 +3,7 @@
 import { Connection } from './connection.js';
 import { say, textOf, writeToClipboard } from './copy.js';
 import { Feed } from './feed.js';
+import { watchFindField } from './find.js';
 import { List } from './list.js';
 import { keepingFocus, morph } from './morph.js';
 import { Press } from './press.js';
@@ -16,6 +17,7 @@ const announce = sentences => {
 const connection = new Connection(announce);
 const list = new List(main, () => go({ refines: true }));
 const press = new Press();
+watchFindField(main, () => go({ refines: true }));
 
 let source = null; // The query string of the requested page.
 let shown = null; // The query string of the displayed page; null until the first fetch has been applied.
@@ -80,7 +82,7 @@ function enter(nodes, page, back) {
   entitle(page);
   shown = source;
   const again = back && source === left.source;
-  scrollTo(0, again ? left.scroll : 0);
+  scrollTo(0, back ? history.state?.scroll ?? 0 : 0);
   (again && left.link?.isConnected ? left.link : main.querySelector('h1')).focus({ preventScroll: true });
 }
 
@@ -96,8 +98,9 @@ function leaveTo(address, refines) {
   list.remember();
   if (list.isShown && !refines) {
     const [nodes, link] = [[...main.childNodes], document.activeElement];
-    left = { source: shown, ...named, nodes, scroll: scrollY, link, address: location.search || './' };
+    left = { source: shown, ...named, nodes, link, address: location.search || './' };
   }
+  history.replaceState({ scroll: scrollY }, '');
   history.pushState(null, '', address);
   go({ refines });
 }
@@ -136,5 +139,4 @@ document.addEventListener('keydown', event => {
   list.find();
 });
 
-history.scrollRestoration = 'manual';
 go();

@@ -13,14 +13,14 @@ internal static class DetailView
 
     /// <param name="incidents">The cluster's recorded incidents, newest first.</param>
     /// <param name="alone">True if this is the only cluster, which hides the link to the cluster list.</param>
-    /// <param name="host">The blobnode whose disks are listed; "" to list no disks.</param>
+    /// <param name="find">The host or disk that is searched for; "" for none.</param>
     public static Markup Render(
         ClusterStatus status,
         ClusterHistory history,
         ImmutableArray<IncidentRecord> incidents,
         bool alone,
         PlotRange range,
-        string host = ""
+        string find = ""
     ) =>
         new ClusterTemplate
         {
@@ -29,7 +29,7 @@ internal static class DetailView
             Incidents = incidents,
             IsAlone = alone,
             Range = range,
-            Host = host,
+            Find = find,
         };
 
     /// <summary>Renders the time of the data for browsers without JavaScript. Otherwise the header shows it.</summary>

@@ -4,54 +4,80 @@ using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Reports;
+using ClustermgrExporter.Web.Hosts;
 
 namespace ClustermgrExporter.Web.Html;
 
-/// <summary>Renders the blobnodes (unhealthy first, then by usage) and the disks of the selected blobnode.</summary>
+/// <summary>Renders the blobnodes (unhealthy first, then by usage), and the disks of one.</summary>
 internal static class HostTable
 {
     private const int MaxHosts = 30;
 
-    /// <param name="chosen">The URL of the blobnode whose disks are listed; "" to list no disks.</param>
-    public static Markup Render(DiskAnalysis analysis, string chosen)
+    public static Markup Render(DiskAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        if (snapshot.HostChunks is not { Hosts.IsEmpty: false } chunks)
+        var hosts = ShownHost.ListBlobnodes(analysis).ToList();
+        if (snapshot.HostChunks is not { } chunks || hosts.Count == 0)
         {
             return HtmlText.Note(snapshot.HostChunks is null ? UiMessages.NotKnownYet : UiMessages.NoBlobnode, "list");
         }
         var unhealthy = analysis
             .Services.Hosts.Unhealthy.Select(host => host.Url)
             .Concat(analysis.Health.Unhealthy.Select(disk => disk.Disk.Host))
+            .Concat(snapshot.Disks.All.Where(record => record.IsUnderWay).Select(record => record.Disk.Host))
             .ToHashSet();
-        var hosts = chunks
-            .Hosts.Values.OrderByDescending(host => unhealthy.Contains(host.Host))
-            .ThenByDescending(GetShare)
-            .ThenBy(host => host.Host, StringComparer.Ordinal);
-        var caption =
-            chunks.Hosts.Count > MaxHosts
-                ? UiMessages.FullestHosts(MaxHosts, HtmlText.Count(chunks.Hosts.Count))
-                : UiMessages.HostsCaption;
+        var shown = hosts
+            .OrderByDescending(host => unhealthy.Contains(host.Url))
+            .ThenByDescending(host => host.Space is { } space ? space.Used / Math.Max(1, (double)space.Used + space.Free) : -1)
+            .ThenBy(host => SortValue.GetKey(host.Url), StringComparer.Ordinal)
+            .Take(MaxHosts);
+        var caption = hosts.Count > MaxHosts ? UiMessages.FullestHosts(MaxHosts, HtmlText.Count(hosts.Count)) : UiMessages.HostsCaption;
         var updated = UiMessages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
-        var disks = chunks.Hosts.TryGetValue(chosen, out var selected) ? Disks(analysis.Health, selected) : null;
-        var table = new TableBuilder<HostSpace>(hosts.Take(MaxHosts))
-            .Add(UiMessages.Host, host => new(host.Host) { Html = Link(snapshot.Cluster, host.Host) })
+        var table = new TableBuilder<ShownHost>(shown)
+            .Add(UiMessages.Host, host => new(host.Url) { Html = Link(snapshot.Cluster, host.Url) })
             .Add("IDC", host => ReportCell.From(host.Idc))
-            .Add(UiMessages.State, host => State(analysis.Services.Hosts.Find(host.Host)?.Liveness))
-            .AddNumber(UiMessages.ChunksUsed, host => UsedShare(host.Used, host.Free))
-            .AddNumber(UiMessages.Used, host => ReportCell.Count<long>(host.Used))
-            .AddNumber(UiMessages.Free, host => ReportCell.Count<long>(host.Free))
-            .AddNumber(UiMessages.WritableDisks, host => ReportCell.Count<int>(host.Disks))
+            .Add(UiMessages.State, State)
+            .AddNumber(UiMessages.ChunksUsed, host => UsedShare(host.Space?.Used, host.Space?.Free))
+            .AddNumber(UiMessages.Used, host => ReportCell.Count(host.Space?.Used))
+            .AddNumber(UiMessages.Free, host => ReportCell.Count(host.Space?.Free))
+            .AddNumber(UiMessages.WritableDisks, host => ReportCell.Count(host.Space?.Disks))
             .Build("hosts");
         var list = Table.Render(caption, table);
-        return Tag.Keyed("list", list, disks, RenderUnverified(analysis.Services), Tag.Paragraph("none", updated));
+        return Tag.Keyed("list", list, RenderUnverified(analysis.Services), Tag.Paragraph("none", updated));
     }
 
-    private static ReportCell State(Liveness? liveness) =>
-        liveness is { } known
-            ? ReportCell.From(Message.ForState(LabelNames.ToLabel(known)), isOdd: known != Liveness.Healthy)
-            : ReportCell.Unknown;
+    public static ReportCell State(ShownHost host) =>
+        host.DescribeState() is var (words, isOdd) ? ReportCell.From(words, isOdd) : ReportCell.Unknown;
+
+    public static Markup RenderDisks(ShownHost host, IEnumerable<ShownDisk> disks)
+    {
+        var table = new TableBuilder<ShownDisk>(disks.OrderBy(disk => (disk.FindFault()?.Rank ?? int.MaxValue, disk.Id)))
+            .Add(UiMessages.Disk, disk => ReportCell.Id(disk.Id))
+            .Add(UiMessages.Path, disk => ReportCell.From(disk.Path))
+            .Add(UiMessages.State, State)
+            .Add(UiMessages.Health, disk => disk.Measured is { } measured ? DiskReports.Health(measured.Health) : ReportCell.Unknown)
+            .AddNumber(UiMessages.LatencyAndPeers, disk => ReportCell.From(disk.Measured?.FormatLatencies()), isVolatile: true)
+            .AddNumber(UiMessages.ChunksUsed, disk => UsedShare(disk.Chunks?.Used, disk.Chunks?.Free))
+            .AddNumber(UiMessages.Free, disk => ReportCell.Count(disk.Chunks?.Free))
+            .Add(UiMessages.MayBePulled, DescribePull)
+            .Build("disks");
+        return Table.Render(UiMessages.DisksOf(host.Url), table);
+    }
+
+    private static ReportCell State(ShownDisk disk) =>
+        disk.Record is { } record
+            ? ReportCell.From(disk.Analysis.Snapshot.Disks.Describe(record), isOdd: record.State == DiskState.Broken)
+            : ReportCell.State(disk.State == DiskState.Readonly ? "read-only" : "normal");
+
+    private static ReportCell DescribePull(ShownDisk disk) =>
+        disk.DecidePull() switch
+        {
+            (true, var reason) => new("yes") { Html = Markup.Join([Messages.Yes, Tag.Create("small", [("lang", "en")], reason)]) },
+            (false, _) => ReportCell.From(Messages.No),
+            _ => new("unknown") { Html = AlertItems.RenderCommand(CommandText.Create($"disk show {disk.Id}", disk.Analysis.Snapshot)) },
+        };
 
     /// <summary>Renders the number of blobnodes that no probe could verify, excluding those not yet probed.</summary>
     private static Markup? RenderUnverified(HostAnalysis analysis) =>
@@ -67,28 +93,10 @@ internal static class HostTable
 
     private static Markup Link(string cluster, string host)
     {
-        var url = $"?cluster={Uri.EscapeDataString(cluster)}&host={Uri.EscapeDataString(host)}#hosts";
+        var url = $"?cluster={Uri.EscapeDataString(cluster)}&find={Uri.EscapeDataString(host)}#find";
         return Tag.Link(url, HtmlText.Address(host));
     }
 
-    private static Markup Disks(DiskHealths healths, HostSpace host)
-    {
-        var table = new TableBuilder<DiskChunks>(host.Listed.OrderByDescending(disk => disk.UsedShare))
-            .Add(UiMessages.Disk, disk => ReportCell.Id(disk.Id))
-            .Add(UiMessages.Path, disk => ReportCell.From(disk.Path))
-            .Add(UiMessages.Health, disk => DiskReports.Health(healths.Measure(host.Host, disk).Health))
-            .AddNumber(UiMessages.LatencyAndPeers, Latencies, isVolatile: true)
-            .AddNumber(UiMessages.ChunksUsed, disk => UsedShare(disk.Used, disk.Free))
-            .AddNumber(UiMessages.Used, disk => ReportCell.Count<long>(disk.Used))
-            .AddNumber(UiMessages.Free, disk => ReportCell.Count<long>(disk.Free))
-            .Build("disks");
-        return Table.Render(UiMessages.DisksOf(host.Host), table);
-
-        ReportCell Latencies(DiskChunks disk) => ReportCell.From(healths.Measure(host.Host, disk).FormatLatencies());
-    }
-
-    private static ReportCell UsedShare(long used, long free) =>
-        ReportCell.From(HtmlText.Percent(used, (double)used + free));
-
-    private static double GetShare(HostSpace host) => host.Used / Math.Max(1, (double)host.Used + host.Free);
+    private static ReportCell UsedShare(long? used, long? free) =>
+        ReportCell.From(HtmlText.Percent(used ?? 0, (double?)used + free ?? 0));
 }

@@ -1,3 +1,4 @@
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
@@ -39,7 +40,7 @@ internal sealed record ListQuery(string Text, bool OnlyFindings, int Page)
         {
             var texts = ListRow.GetVisibleText(page).Concat(ListRow.GetHiddenText(page)).ToList();
             return words.All(word => texts.Exists(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)))
-                && !(OnlyFindings && page.Urgency == 0);
+                && !(OnlyFindings && VerdictText.GetLevel(page) == StatusLevel.Good);
         });
         var rows = found.Select(page => (Page: page, Value: SortColumn.GetValue(page)));
         var known = rows.OrderBy(row => row.Value is null);

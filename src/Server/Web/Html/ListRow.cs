@@ -10,13 +10,6 @@ using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 
-internal readonly record struct SortValue(double Number, string Text)
-{
-    public static SortValue? From(double? number) => number is { } known ? new(known, "") : null;
-
-    public static SortValue? From(string? text) => text is null ? null : new(0, text.ToLowerInvariant());
-}
-
 internal static class ListRow
 {
     private const int MaxIncidents = 3;

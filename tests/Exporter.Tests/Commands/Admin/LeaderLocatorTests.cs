@@ -151,7 +151,7 @@ public sealed class LeaderLocatorTests
         var report = Assert.Single(_fixture.Judge(_ => new SimulatorHandler([cluster], _fixture.Clock), config));
         Assert.Single(report.Analysis.Snapshot.Members);
         Assert.Equal(
-            ["LeaderNotListed", "VoterMismatch"],
+            ["MonitoringBlind", "VoterMismatch"],
             report.Status.Evaluated!.Alerts.Select(finding => finding.Name)
         );
         Assert.Empty(report.Notes);

@@ -228,7 +228,7 @@ public sealed class RulesCommandTests
         Assert.Equal(("5m", "1m"), Times(rules, "NameClash"));
         Assert.Equal(("1m", ""), Times(rules, "CommitWentBack")); // as shipped
         var space = Alert(rules, "WritableSpaceCritical").Text("expr");
-        Assert.Contains(":ratio[1h])) < 0.1 # threshold: share\n", space, StringComparison.Ordinal);
+        Assert.Contains("judged:ratio < 0.1 # threshold: share\n", space, StringComparison.Ordinal);
         Assert.Contains("< 3 # threshold: days", space, StringComparison.Ordinal);
         Assert.Equal("p1", Severity(rules, "DiskBroken"));
         Assert.Equal("info", Severity(rules, "LabelClash"));
@@ -243,7 +243,7 @@ public sealed class RulesCommandTests
         var alert = Alert(rules, "BlobsLost").Map("annotations");
         Assert.Equal("https://wiki/runbooks#clustermgrblobslost", RenderRunbook(alert));
         Assert.Equal(
-            "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}",
+            "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ or $labels.exported_cluster $labels.cluster | urlquery }}",
             alert.Text("dashboard_url")
         );
         Assert.Equal(

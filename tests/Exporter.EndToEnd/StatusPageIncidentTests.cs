@@ -1,0 +1,108 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace ClustermgrExporter.EndToEnd;
+
+/// <summary>The steps of someone on call, on a page that stays open while it refreshes.</summary>
+public sealed class StatusPageIncidentTests(Chromium chromium)
+{
+    private static readonly BrowserNewContextOptions Phone = new()
+    {
+        ViewportSize = new() { Width = 390, Height = 800 },
+        Permissions = ["clipboard-read", "clipboard-write"],
+    };
+
+    private static CancellationToken Ct => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task RefreshesKeepWhatIsOpenedTypedSelectedAndScrolled()
+    {
+        await using var watched = await StartAsync(WatchedClusters.Cluster());
+        await using var opened = await OpenAsync(watched);
+        var page = opened.Page;
+        await page.Locator(".incident summary").First.ClickAsync();
+        await page.Locator("#find-text").PressSequentiallyAsync("10.1.0.2");
+        await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(3);
+        await page.EvaluateAsync("() => { getSelection().selectAllChildren(document.querySelector('h1')); scrollTo(0, 300); }");
+
+        await AwaitRefreshesAsync(page, 3);
+
+        await Expect(page.Locator(".incident details").First).ToHaveAttributeAsync("open", "");
+        await Expect(page.Locator("#find-text")).ToHaveValueAsync("10.1.0.2");
+        Assert.Equal("prod 300", await page.EvaluateAsync<string>("() => `${getSelection()} ${scrollY}`"));
+        Assert.EndsWith("?cluster=prod&find=10.1.0.2", page.Url, StringComparison.Ordinal);
+        await page.ReloadAsync();
+        await Expect(page.Locator(".find tbody tr").First).ToContainTextAsync("broken");
+        opened.AssertNoBrowserErrors();
+    }
+
+    [Fact]
+    public async Task TheRunbookKeepsItsClusterFitsAPhoneAndLeadsBackToThePlace()
+    {
+        await using var watched = await StartAsync(WatchedClusters.Cluster());
+        await using var opened = await OpenAsync(watched);
+        var page = opened.Page;
+        await page.EvaluateAsync("() => scrollTo(0, 150)");
+
+        await page.Locator(".incident .steps a").First.ClickAsync();
+
+        await Expect(page.Locator("h2:target")).ToHaveTextAsync("ClustermgrDiskBroken");
+        await Expect(page.Locator(".notice")).ToContainTextAsync("As of ");
+        await Expect(page.Locator("main a[href^='operations.md']:not([href*='?cluster=prod'])")).ToHaveCountAsync(0);
+        Assert.NotEqual(0, await page.Locator("main a[href^='operations.md?cluster=prod#']").CountAsync());
+        Assert.Equal(0, await page.EvaluateAsync<int>("() => [...document.querySelectorAll('html, pre')].filter(e => e.scrollWidth > e.clientWidth).length"));
+        await page.GoBackAsync();
+        await WaitAsync(page, "() => scrollY === 150");
+        opened.AssertNoBrowserErrors();
+    }
+
+    [Fact]
+    public async Task AnIncidentIsCopiedWholeListedUnderAlertsAndReadAfterItsEnd()
+    {
+        var cluster = WatchedClusters.Cluster();
+        await using var watched = await StartAsync(cluster);
+        await using var opened = await OpenAsync(watched);
+        var page = opened.Page;
+
+        await page.Locator(".ticket-text").ClickAsync();
+        var copied = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
+        Assert.Matches("(?s)is broken.*\nDo not: .*\nFixed when: .*\nRunbook of DiskBroken: http", copied);
+
+        await page.GetByRole(AriaRole.Link, new() { Name = "Alerts", Exact = true }).ClickAsync();
+        await Expect(page.Locator("[data-key='cluster prod']")).ToContainTextAsync("DiskBroken");
+        await page.GoBackAsync();
+
+        Assert.True(cluster.Simulated.SetDisk(5, SimulatedDiskStatus.Normal));
+        await page.Locator("[data-key=past] a").First.ClickAsync();
+        await Expect(page.Locator(".timeline.past")).ToContainTextAsync("is broken");
+        await page.Locator(".copy-command").ClickAsync();
+        Assert.StartsWith("# prod: ", await page.EvaluateAsync<string>("() => navigator.clipboard.readText()"), StringComparison.Ordinal);
+        opened.AssertNoBrowserErrors();
+    }
+
+    private static Task<WatchedClusters> StartAsync(LocalCluster cluster)
+    {
+        Assert.True(cluster.Simulated.SetDisk(5, SimulatedDiskStatus.Broken));
+        return WatchedClusters.StartAsync([("prod", cluster)], Ct);
+    }
+
+    private async Task<WatchedPage> OpenAsync(WatchedClusters watched)
+    {
+        var opened = await chromium.OpenAsync(watched.Root, Phone);
+        await opened.GoAsync("?cluster=prod");
+        await Expect(opened.Page.Locator(".incident .steps").First).ToContainTextAsync("DiskBroken");
+        return opened;
+    }
+
+    private static async Task AwaitRefreshesAsync(IPage page, int count)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            var shown = await page.Locator("main").GetAttributeAsync("data-at");
+            await Expect(page.Locator("main")).Not.ToHaveAttributeAsync("data-at", shown!);
+        }
+    }
+
+    /// <summary>WaitForFunctionAsync needs eval, which the page's policy forbids.</summary>
+    private static Task<System.Text.Json.JsonElement?> WaitAsync(IPage page, string condition) =>
+        page.EvaluateAsync($"async () => {{ while (!({condition})()) await new Promise(requestAnimationFrame); }}").WaitAsync(ExporterProcess.Patience, Ct);
+}
