@@ -164,7 +164,9 @@ public sealed class DashboardClusters : IAsyncLifetime
 
         var rules = ShippedAlerts.Divide(ShippedAlerts.Rules, 60, "for");
         // Remove the rule groups' own interval, so that the global evaluation_interval of 1 s applies.
-        var path = _folder.Write("rules.yaml", Regex.Replace(rules, "(?m)^ +interval: .*\n", ""));
+        rules = Regex.Replace(rules, "(?m)^ +interval: .*\n", "");
+        // Annotations send several queries for each alert and evaluation, and no dashboard reads them.
+        var path = _folder.Write("rules.yaml", Regex.Replace(rules, "(?m)^    annotations:.*\n(      .*\n)*", ""));
         _store = await PrometheusProcess.StartAsync(_ => "{}", ct);
         Started = TimeProvider.System.GetUtcNow();
         _prometheus = await PrometheusProcess.StartAsync(
