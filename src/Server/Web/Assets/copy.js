@@ -57,7 +57,7 @@ export function textOf(main, address, stale) {
     const since = finding.querySelector('time')?.dateTime;
     const pending = [...finding.querySelectorAll('.quiet')].map(text).find(told => told.startsWith('·')) ?? '';
     const [severity, name, sentence] = ['.severity', 'b', '.sentence'].map(part => text(finding.querySelector(part)));
-    lines.push(`${severity.padEnd(6)}  ${name}: ${sentence}${since ? ` Since ${since}${pending && `, ${pending.slice(2)}`}.` : ''}`);
+    lines.push(`${severity.padEnd(8)}  ${name}: ${sentence}${since ? ` Since ${since}${pending && `, ${pending.slice(2)}`}.` : ''}`);
   }
   if (lines.at(-1) !== '') lines.push('');
   const tiles = [...main.querySelectorAll('.tile')].map(tile => [...tile.querySelectorAll('dt, b, small')].map(text));
