@@ -204,7 +204,7 @@ public sealed class StatusPageAccessTests(
         await Assertions.Expect(opened.Page.Locator("[role=status]")).ToHaveTextAsync("Copied.");
         var text = await opened.Page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
         Assert.StartsWith("prod-disk: Degraded: disk ", text, StringComparison.Ordinal);
-        Assert.Matches(@"(?m)^page    DiskBroken: Disk 5 has failed: .*Since 20\d\d-\d\d-\d\dT[0-9:.]+Z\.$", text);
+        Assert.Matches(@"(?m)^critical  DiskBroken: Disk 5 has failed: .*Since 20\d\d-\d\d-\d\dT[0-9:.]+Z\.$", text);
         Assert.Matches(@"(?m)^Members up +3 of 3$", text);
         // The button briefly shows a confirmation, and must get its label back even if the page updates meanwhile.
         await Assertions.Expect(copy).ToHaveTextAsync("Copy as text");
