@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.EndToEnd;
 
-/// <summary>Checks that a lost quorum pages through Prometheus, with shortened delays in the exporter and routes.</summary>
+/// <summary>Checks that a lost quorum pages through Prometheus, with shortened delays.</summary>
 [Trait(Tier.Name, Tier.Sweeps)]
 public sealed class EssentialPagingTests
 {

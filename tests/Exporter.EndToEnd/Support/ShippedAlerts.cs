@@ -29,7 +29,7 @@ internal static partial class ShippedAlerts
     public static string Alertmanager(Uri receiver) =>
         Replace(Read("alertmanager.example.yaml"), ("- url: http://127.0.0.1:5001/", $"- url: {receiver}", 4));
 
-    /// <summary>Returns an Alertmanager configuration with the README's route, and a webhook for each receiver.</summary>
+    /// <summary>Returns an Alertmanager configuration with the README's route, and webhooks as receivers.</summary>
     public static string ReadmeAlertmanager(Uri receiver) =>
         $$"""
             {{Regex.Match(AlertFiles.Text("README.md"), "(?m)^route:[^`]+").Value}}
