@@ -20,16 +20,18 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await using var opened = await OpenAsync(watched);
         var page = opened.Page;
         await page.Locator(".incident summary").First.ClickAsync();
-        await page.Locator("#find-text").PressSequentiallyAsync("10.1.0.2");
-        await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(3);
-        await page.EvaluateAsync("() => { getSelection().selectAllChildren(document.querySelector('h1')); scrollTo(0, 300); }");
+        await page.Locator("#find-text").PressSequentiallyAsync("disk 5");
+        await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(1);
+        await page.EvaluateAsync(
+            "() => { getSelection().selectAllChildren(document.querySelector('h1')); scrollTo(0, 300); }"
+        );
 
         await AwaitRefreshesAsync(page, 3);
 
         await Expect(page.Locator(".incident details").First).ToHaveAttributeAsync("open", "");
-        await Expect(page.Locator("#find-text")).ToHaveValueAsync("10.1.0.2");
+        await Expect(page.Locator("#find-text")).ToHaveValueAsync("disk 5");
         Assert.Equal("prod 300", await page.EvaluateAsync<string>("() => `${getSelection()} ${scrollY}`"));
-        Assert.EndsWith("?cluster=prod&find=10.1.0.2", page.Url, StringComparison.Ordinal);
+        Assert.EndsWith("?cluster=prod&find=disk+5", page.Url, StringComparison.Ordinal);
         await page.ReloadAsync();
         await Expect(page.Locator(".find tbody tr").First).ToContainTextAsync("broken");
         opened.AssertNoBrowserErrors();
@@ -49,7 +51,12 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await Expect(page.Locator(".notice")).ToContainTextAsync("As of ");
         await Expect(page.Locator("main a[href^='operations.md']:not([href*='?cluster=prod'])")).ToHaveCountAsync(0);
         Assert.NotEqual(0, await page.Locator("main a[href^='operations.md?cluster=prod#']").CountAsync());
-        Assert.Equal(0, await page.EvaluateAsync<int>("() => [...document.querySelectorAll('html, pre')].filter(e => e.scrollWidth > e.clientWidth).length"));
+        Assert.Equal(
+            0,
+            await page.EvaluateAsync<int>(
+                "() => [...document.querySelectorAll('html, pre')].filter(e => e.scrollWidth > e.clientWidth).length"
+            )
+        );
         await page.GoBackAsync();
         await WaitAsync(page, "() => scrollY === 150");
         opened.AssertNoBrowserErrors();
@@ -75,7 +82,11 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await page.Locator("[data-key=past] a").First.ClickAsync();
         await Expect(page.Locator(".timeline.past")).ToContainTextAsync("is broken");
         await page.Locator(".copy-command").ClickAsync();
-        Assert.StartsWith("# prod: ", await page.EvaluateAsync<string>("() => navigator.clipboard.readText()"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "# prod: ",
+            await page.EvaluateAsync<string>("() => navigator.clipboard.readText()"),
+            StringComparison.Ordinal
+        );
         opened.AssertNoBrowserErrors();
     }
 
@@ -104,5 +115,6 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
 
     /// <summary>WaitForFunctionAsync needs eval, which the page's policy forbids.</summary>
     private static Task<System.Text.Json.JsonElement?> WaitAsync(IPage page, string condition) =>
-        page.EvaluateAsync($"async () => {{ while (!({condition})()) await new Promise(requestAnimationFrame); }}").WaitAsync(ExporterProcess.Patience, Ct);
+        page.EvaluateAsync($"async () => {{ while (!({condition})()) await new Promise(requestAnimationFrame); }}")
+            .WaitAsync(ExporterProcess.Patience, Ct);
 }

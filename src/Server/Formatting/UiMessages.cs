@@ -398,7 +398,7 @@ internal static class UiMessages
 
     public static Message DisksOf(string host) => Of($"Disks of {host}");
 
-    public static Message DiskIs(Message state) => Of($"disk {state}");
+    public static Message WorstDiskIs(Message state) => Of($"disk {state}");
 
     public static Message RunbookOf(string alert) => Of($"Runbook of {alert}");
 

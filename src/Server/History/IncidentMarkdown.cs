@@ -57,7 +57,8 @@ internal static partial class IncidentMarkdown
         ];
     }
 
-    public static IEnumerable<TimelineEntry> ListTimeline(IncidentRecord incident) => ListEntries(incident).OrderBy(entry => entry.At);
+    public static IEnumerable<TimelineEntry> ListTimeline(IncidentRecord incident) =>
+        ListEntries(incident).OrderBy(entry => entry.At);
 
     public static string FormatTime(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);

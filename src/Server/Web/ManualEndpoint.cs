@@ -79,10 +79,17 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             var pages =
                 from page in WebPaths.Documents
                 let url = cluster.Length > 0 ? $"{page}?{query}" : page
-                select Tag.Plain("li", Tag.Create("a", [("href", url), ("aria-current", page == file ? "page" : null)], GetTitle(page)));
+                select Tag.Plain(
+                    "li",
+                    Tag.Create("a", [("href", url), ("aria-current", page == file ? "page" : null)], GetTitle(page))
+                );
             return Markup.Join([
                 back is null ? null : Tag.Paragraph("up", back),
-                Tag.Create("nav", [("class", "manual"), ("aria-label", UiMessages.Manual)], Tag.Plain("ul", [.. pages])),
+                Tag.Create(
+                    "nav",
+                    [("class", "manual"), ("aria-label", UiMessages.Manual)],
+                    Tag.Plain("ul", [.. pages])
+                ),
             ]);
         }
         var (language, name, whole) = isChinese
@@ -118,7 +125,9 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         var ofLeader = filler.Leader is { } leader ? UiMessages.LeaderWhenLoaded(leader) : UiMessages.ReplaceLeader;
         var live = Tag.Link($"./?cluster={Uri.EscapeDataString(cluster.Name)}", UiMessages.SeeCurrentState);
         return Markup.Join([
-            status.Incidents.IsEmpty ? null : Tag.Paragraph("notice", UiMessages.AsOf(TimeText.At(status.Snapshot.WallClockAt)), " ", live),
+            status.Incidents.IsEmpty
+                ? null
+                : Tag.Paragraph("notice", UiMessages.AsOf(TimeText.At(status.Snapshot.WallClockAt)), " ", live),
             .. status.Incidents.Select(incident => IncidentView.RenderAlone(status, incident)),
             Tag.Paragraph("quiet", UiMessages.CommandsAreFor(cluster.Name, members), " ", ofLeader),
         ]);

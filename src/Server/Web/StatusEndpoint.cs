@@ -77,8 +77,17 @@ internal sealed class StatusEndpoint(
                 Notices(),
                 new AllAlertsTemplate
                 {
-                    Clusters = [.. clusters.Where(cluster => !cluster.Alerts.IsEmpty).OrderByDescending(cluster => cluster.Urgency)],
-                    OfExporter = exporter.Telemetry.Alerting.Current?.Alerts.RemoveAll(alert => registry.Find(alert.Labels.GetValueOrDefault("cluster", "")) is not null) ?? [],
+                    Clusters =
+                    [
+                        .. clusters
+                            .Where(cluster => !cluster.Alerts.IsEmpty)
+                            .OrderByDescending(cluster => cluster.Urgency),
+                    ],
+                    OfExporter =
+                        exporter.Telemetry.Alerting.Current?.Alerts.RemoveAll(alert =>
+                            registry.Find(alert.Labels.GetValueOrDefault("cluster", "")) is not null
+                        )
+                        ?? [],
                 },
                 Alerts(),
             ]),

@@ -96,7 +96,10 @@ public sealed class VolumeTests
             Disk(2, "a", 400, used: 600),
             Disk(3, "b", 51, used: 949),
             Disk(4, "c", 49, used: 451),
-            Disk(5, "c", 500) with { Readonly = true },
+            Disk(5, "c", 500) with
+            {
+                Readonly = true,
+            },
             Disk(7, "d", 3000),
             Disk(8, "e", 1000, used: 1000)
         );

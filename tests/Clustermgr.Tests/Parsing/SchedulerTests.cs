@@ -36,7 +36,11 @@ public sealed class SchedulerTests : ClientTestBase
                 new TaskReading("balance", false, 0, 0, 0, null, null, null),
                 new TaskReading("manual_migrate", null, 0, 0, 0, null, null, null),
                 new TaskReading("volume_inspect", false, null, null, null, null, null, null),
-                new TaskReading("shard_repair", false, null, null, null, null, null, 0) { LostBlobErrors = 0, UnrecoveredErrors = 0 },
+                new TaskReading("shard_repair", false, null, null, null, null, null, 0)
+                {
+                    LostBlobErrors = 0,
+                    UnrecoveredErrors = 0,
+                },
                 new TaskReading("blob_delete", false, null, null, null, null, null, 0) { RecentTries = new(0, 0) },
                 new TaskReading("shard_disk_repair", false, 0, 0, 0, 0, 0, null),
             ],

@@ -7,10 +7,16 @@ internal static class FindBenchmark
 
     public static async Task<bool> RunAsync(CancellationToken ct)
     {
-        await using var fleet = await SimulatedFleet.StartAsync(1, "", options => options with { BlobnodesPerIdc = 80, DisksPerBlobnode = 60 });
+        await using var fleet = await SimulatedFleet.StartAsync(
+            1,
+            "",
+            options => options with { BlobnodesPerIdc = 80, DisksPerBlobnode = 60 }
+        );
         await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
         await exporter.ReadyAsync(TimeSpan.FromSeconds(30), ct);
-        while (!(await exporter.ScrapeAsync(ct)).Contains("clustermgr_host_chunks_free_median{", StringComparison.Ordinal))
+        while (
+            !(await exporter.ScrapeAsync(ct)).Contains("clustermgr_host_chunks_free_median{", StringComparison.Ordinal)
+        )
         {
             await Task.Delay(TimeSpan.FromSeconds(1), ct);
         }
@@ -26,7 +32,9 @@ internal static class FindBenchmark
                 times.Add(TimeProvider.System.GetElapsedTime(began).TotalMilliseconds);
             }
             times.Sort();
-            Report.Line($"a search for \"{text}\" in 14,400 disks: median {times[10]:0.0} ms, slowest {times[^1]:0.0} ms");
+            Report.Line(
+                $"a search for \"{text}\" in 14,400 disks: median {times[10]:0.0} ms, slowest {times[^1]:0.0} ms"
+            );
             isFast &= times[10] < MaxMilliseconds;
         }
         return isFast;

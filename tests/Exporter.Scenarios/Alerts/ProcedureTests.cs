@@ -72,7 +72,10 @@ public sealed class ProcedureTests
         );
 
         Assert.Equal((true, false), (mismatches[^4], mismatches[^1]));
-        Assert.Matches(@"(?m)^4\. In the exporter's configuration, replace .*\[reload\]", AlertFiles.Text("docs/operations.md"));
+        Assert.Matches(
+            @"(?m)^4\. In the exporter's configuration, replace .*\[reload\]",
+            AlertFiles.Text("docs/operations.md")
+        );
     }
 
     [Fact]

@@ -5,7 +5,8 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 public sealed class QuietFaultTests
 {
     private const string Lossy = "0:00 traffic 2; 0:30 process 3 lossy",
-        HostsReturn = "0:10 host z1 off; 6:10 host z1 on";
+        HostsReturn =
+            "0:10 host z0 off; 0:10 host z1 off; 0:10 host z2 off; 6:10 host z0 on; 6:10 host z1 on; 6:10 host z2 on";
 
     [Theory]
     [InlineData(Lossy, "")]
@@ -18,7 +19,12 @@ public sealed class QuietFaultTests
     [InlineData("0:00 traffic 0.1; 0:00 blobs 1 missing 20", null)]
     public void WritesThatMissAUnitWithoutAKnownFaultAreFound(string steps, string? host)
     {
-        var analysis = Play("4:00", steps, "access");
+        var analysis = Play(
+            "5:30",
+            steps,
+            "access",
+            now => Assert.False(host is null && now.Diagnosis.Holds(ConditionKind.WritesIncomplete))
+        );
 
         Assert.Equal(
             host,
@@ -146,22 +152,6 @@ public sealed class QuietFaultTests
             outlook,
             $"{ProgressFacts.DescribeOutlook(storage, ProgressFacts.GetDisksInProgress(storage).Single())}"
         );
-    }
-
-    [Theory]
-    [InlineData(HostsReturn, "12:00")]
-    [InlineData("1:00 host z0 off; 1:00 host z1 off; 1:00 host z2 off", "4:00")]
-    [InlineData("1:00 host z0 off; 1:00 host z1 off; 1:00 host z2 off; 1:00 service PROXY off; 1:00 service SCHEDULER off", "5:00")]
-    public void Dbg(string steps, string len)
-    {
-        var (last, all) = ("", steps + "\n");
-        Play(len, steps, "refresh=300", a =>
-        {
-            var t = $"{a.Clients.Shown.Writes?.Answer} {a.Clients.Writes?.Obstacle} silent={a.Services.FindSilentBlobnodes().Count} pages={a.Paging.Open.Length} " + string.Join("|", a.Incidents.Select(i => i.Cause + ":" + string.Join(",", i.Remediation.Select(r => r.Action))));
-            all += t == last ? "" : $"{a.Snapshot.At:mm:ss} {t}\n";
-            last = t;
-        });
-        Assert.Fail(all);
     }
 
     private static ImmutableArray<RemediationStep> FindAdvice(ClusterAnalysis analysis) =>

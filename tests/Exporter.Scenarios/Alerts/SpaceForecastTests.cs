@@ -6,7 +6,8 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// are hours since midnight of a Monday.</summary>
 public sealed class SpaceForecastTests
 {
-    private const string Page = "WritableSpaceCritical", Ticket = "WritableSpaceRunway";
+    private const string Page = "WritableSpaceCritical",
+        Ticket = "WritableSpaceRunway";
 
     /// <summary>As often as clustermgr counts the space.</summary>
     private const int StepsPerHour = 12;
@@ -14,7 +15,11 @@ public sealed class SpaceForecastTests
     private static readonly AlertRules Rules = SelectRules(BuiltInRules.LoadShipped());
 
     public static TheoryData<string, int> Weeks =>
-        [.. from shape in (string[])["even", "nightly", "office hours", "weekends off", "expiring"] from seed in Enumerable.Range(1, 3) select (shape, seed)];
+        [
+            .. from shape in (string[])["even", "nightly", "office hours", "weekends off", "expiring"]
+            from seed in Enumerable.Range(1, 3)
+            select (shape, seed),
+        ];
 
     [Theory]
     [InlineData(25, 0.5, 6, 0)]
@@ -35,7 +40,11 @@ public sealed class SpaceForecastTests
 
     [Fact]
     public void WritesAroundTheClockPageWithinTheirFirstDay() =>
-        Assert.InRange(Play(96, Fill(25, at => at < 48 ? 0 : 0.5)).Single(alert => alert.Alert == Page).From - 48, 12, 20);
+        Assert.InRange(
+            Play(96, Fill(25, at => at < 48 ? 0 : 0.5)).Single(alert => alert.Alert == Page).From - 48,
+            12,
+            20
+        );
 
     /// <summary>1.12.0 paged after 3.4 hours of such writes, and after 4.25 if it had only just started.</summary>
     [Theory]
@@ -43,14 +52,20 @@ public sealed class SpaceForecastTests
     [InlineData(10, 3.4)]
     [InlineData(48.5, 3.4)]
     public void ARunawayClientPagesWithinHours(double start, double within) =>
-        Assert.InRange(Play(start + 8, Fill(30, at => at < start ? 0 : 3)).Single(alert => alert.Alert == Page).From - start, 2, within);
+        Assert.InRange(
+            Play(start + 8, Fill(30, at => at < start ? 0 : 3)).Single(alert => alert.Alert == Page).From - start,
+            2,
+            within
+        );
 
     /// <summary>The host has a fifteenth of the space, and of the data.</summary>
     [Theory]
     [InlineData(8)]
     [InlineData(40)]
     public void TheRepairOfAHostIsNoGrowth(double hours) =>
-        Assert.Empty(Play(72 + hours + 72, at => at < 72 ? new(75, 100) : new(70 + (5 * Math.Min(1, (at - 72) / hours)), 93.3)));
+        Assert.Empty(
+            Play(72 + hours + 72, at => at < 72 ? new(75, 100) : new(70 + (5 * Math.Min(1, (at - 72) / hours)), 93.3))
+        );
 
     [Fact]
     public void GrowthDuringARepairKeepsItsTicket()
@@ -125,7 +140,10 @@ public sealed class SpaceForecastTests
         var writes = GetRate(shape, 1 + (2 * random.NextDouble()), random);
 
         // What a day has written expires evenly during that day.
-        var perHour = Enumerable.Range(0, 22).Select(day => Enumerable.Range(day * 24, 24).Average(hour => writes(hour))).ToList();
+        var perHour = Enumerable
+            .Range(0, 22)
+            .Select(day => Enumerable.Range(day * 24, 24).Average(hour => writes(hour)))
+            .ToList();
         Assert.Empty(Play(21 * 24, Fill(22 + (6 * random.NextDouble()), at => writes(at) - perHour[(int)(at / 24)])));
     }
 
@@ -133,17 +151,20 @@ public sealed class SpaceForecastTests
     private static Func<double, double> GetRate(string shape, double perDay, Random random)
     {
         var noise = Enumerable.Range(0, 81 * 24).Select(_ => 1 - (random.NextDouble() / 10)).ToList();
-        return at => noise[(int)at] * shape switch
-        {
-            "even" => perDay / 24,
-            "nightly" => at % 24 is >= 1 and < 5 ? perDay / 4 : 0,
-            "weekends off" when at % (7 * 24) >= 5 * 24 => 0,
-            "office hours" or "weekends off" => at % 24 is >= 9 and < 17 ? perDay / 8 : 0,
-            _ => (perDay / 24) + (Backup(at, 0.5, 6) / noise[(int)at]),
-        };
+        return at =>
+            noise[(int)at]
+            * shape switch
+            {
+                "even" => perDay / 24,
+                "nightly" => at % 24 is >= 1 and < 5 ? perDay / 4 : 0,
+                "weekends off" when at % (7 * 24) >= 5 * 24 => 0,
+                "office hours" or "weekends off" => at % 24 is >= 9 and < 17 ? perDay / 8 : 0,
+                _ => (perDay / 24) + (Backup(at, 0.5, 6) / noise[(int)at]),
+            };
     }
 
-    private static double Backup(double at, double rate, double hours) => at % 24 < hours ? rate : -rate * hours / (24 - hours);
+    private static double Backup(double at, double rate, double hours) =>
+        at % 24 < hours ? rate : -rate * hours / (24 - hours);
 
     private static Func<double, Space?> Fill(double writable, Func<double, double> rate)
     {
@@ -160,7 +181,11 @@ public sealed class SpaceForecastTests
     }
 
     private static List<(string Alert, double From, double To)> Play(double hours, Func<double, Space?> space) =>
-        [.. Scrape(hours, space).EvaluateApart(Rules).Firings.Select(alert => (alert.Alert, alert.From.TotalHours, alert.To.TotalHours))];
+        [
+            .. Scrape(hours, space)
+                .EvaluateApart(Rules)
+                .Firings.Select(alert => (alert.Alert, alert.From.TotalHours, alert.To.TotalHours)),
+        ];
 
     private static InputSeries Scrape(double hours, Func<double, Space?> space)
     {
@@ -169,18 +194,29 @@ public sealed class SpaceForecastTests
         {
             input.Add(
                 space((double)step / StepsPerHour) is var (used, total)
-                    ? [Line("total", total), Line("used", used), Line("free", total - used), Line("writable", total - used)]
+                    ?
+                    [
+                        Line("total", total),
+                        Line("used", used),
+                        Line("free", total - used),
+                        Line("writable", total - used),
+                    ]
                     : []
             );
         }
         return input;
 
         static KeyValuePair<string, string> Line(string kind, double percent) =>
-            new($"clustermgr_space_{kind}_bytes{{cluster=\"a\",node_type=\"blobnode\"}}", Math.Round(percent * 1e12).ToString(CultureInfo.InvariantCulture));
+            new(
+                $"clustermgr_space_{kind}_bytes{{cluster=\"a\",node_type=\"blobnode\"}}",
+                Math.Round(percent * 1e12).ToString(CultureInfo.InvariantCulture)
+            );
     }
 
     private static AlertRules SelectRules(AlertRules all) =>
-        all.Where(all.All.Where(rule => rule.ShortName is Page or Ticket).SelectMany(all.GetChain).ToHashSet().Contains);
+        all.Where(
+            all.All.Where(rule => rule.ShortName is Page or Ticket).SelectMany(all.GetChain).ToHashSet().Contains
+        );
 
     private sealed record Space(double Used, double Total);
 }

@@ -15,7 +15,10 @@ public sealed class CommandTests
     [InlineData("kill 2 3", "done: member 2, 3")]
     [InlineData("fault 3 stuck", "done: member 3 stuck")]
     [InlineData("kill", "usage: kill MEMBER...                kill -9")]
-    [InlineData("mount 5 off 6", "usage: mount ID on|off|empty         its blobnode runs without the disk; empty: it formats the mount point")]
+    [InlineData(
+        "mount 5 off 6",
+        "usage: mount ID on|off|empty         its blobnode runs without the disk; empty: it formats the mount point"
+    )]
     public void SimulatorCommandReturnsAConfirmationOrAHelpfulError(string line, string answer)
     {
         using var cluster = new SimulatedCluster(new SimulatorOptions(), new ManualClock());

@@ -23,7 +23,10 @@ public sealed class HungStorageTests
 
         time.Advance(TimeSpan.FromSeconds(seconds));
 
-        Assert.Equal(isReported, storage.Problems.Values.Any(problem => problem.Contains("has not answered", StringComparison.Ordinal)));
+        Assert.Equal(
+            isReported,
+            storage.Problems.Values.Any(problem => problem.Contains("has not answered", StringComparison.Ordinal))
+        );
         await disk.CopyToAsync(Stream.Null, TestContext.Current.CancellationToken);
         Assert.True(await written);
         Assert.Empty(storage.Problems);

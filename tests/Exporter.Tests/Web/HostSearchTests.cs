@@ -21,7 +21,15 @@ public sealed class HostSearchTests
 
         var found = HostSearch.Find(site.Polled.Analysis.Storage, text);
 
-        Assert.Equal(expected, string.Join("; ", found.Select(one => $"{one.Host.Machine}: {string.Join(' ', one.Disks.Select(disk => disk.Id).Order())}")));
+        Assert.Equal(
+            expected,
+            string.Join(
+                "; ",
+                found.Select(one =>
+                    $"{one.Host.Machine}: {string.Join(' ', one.Disks.Select(disk => disk.Id).Order())}"
+                )
+            )
+        );
     }
 
     [Theory]
@@ -53,7 +61,13 @@ public sealed class HostSearchTests
         var disk = Assert.Single(Assert.Single(HostSearch.Find(site.Polled.Analysis.Storage, "5")).Disks);
 
         Assert.Equal(expected, disk.DecidePull().MayBePulled);
-        Assert.Equal(expected is null, (await site.TextAsync("/?find=5")).Split("id=\"find\"")[1].Split("</section>")[0].Contains("disk show 5 ", StringComparison.Ordinal));
+        Assert.Equal(
+            expected is null,
+            (await site.TextAsync("/?find=5"))
+                .Split("id=\"find\"")[1]
+                .Split("</section>")[0]
+                .Contains("disk show 5 ", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -61,14 +75,21 @@ public sealed class HostSearchTests
     {
         await using var site = await StartAsync("disk 5 broken");
 
-        Assert.Contains("status --without-host=10.1.2.12 ", await site.TextAsync("/?find=108"), StringComparison.Ordinal);
+        Assert.Contains(
+            "status --without-host=10.1.2.12 ",
+            await site.TextAsync("/?find=108"),
+            StringComparison.Ordinal
+        );
         Assert.Contains("More hosts match: 16.", await site.TextAsync("/?find=/data/disk0"), StringComparison.Ordinal);
         Assert.DoesNotContain("<img", await site.TextAsync("/?find=%22%3E%3Cimg%20src=x%3E"), StringComparison.Ordinal);
     }
 
     [Fact]
     public void NumbersInNamesSortByTheirValue() =>
-        Assert.Equal(["cm-2", "CM-3", "cm-10"], ((string[])["cm-10", "CM-3", "cm-2"]).OrderBy(SortValue.GetKey, StringComparer.Ordinal));
+        Assert.Equal(
+            ["cm-2", "CM-3", "cm-10"],
+            ((string[])["cm-10", "CM-3", "cm-2"]).OrderBy(SortValue.GetKey, StringComparer.Ordinal)
+        );
 
     private static Task<StatusSite> StartAsync(string faults) =>
         StatusSite.StartAsync(

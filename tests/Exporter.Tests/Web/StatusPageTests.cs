@@ -444,8 +444,8 @@ public sealed partial class StatusPageTests
         };
         await using var site = await StatusSite.StartAsync(polled);
         Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/")));
-        Assert.Equal(["B", "c10", "c9", "silent"], Rows(await site.TextAsync("/?sort=cluster")));
-        Assert.Equal(["silent", "c9", "c10", "B"], Rows(await site.TextAsync("/?sort=-cluster")));
+        Assert.Equal(["B", "c9", "c10", "silent"], Rows(await site.TextAsync("/?sort=cluster")));
+        Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=-cluster")));
         Assert.Equal(["silent", "c10", "c9", "B"], Rows(await site.TextAsync("/?sort=members")));
         // Unknown values sort last in both directions.
         Assert.Equal("silent", Rows(await site.TextAsync("/?sort=margin")).Last());

@@ -19,8 +19,6 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     /// <summary>Whether the reports have only the <see cref="GoldenSwitches"/>.</summary>
     public bool IsGolden { get; init; }
 
-    public RuleSettings Rules { get; init; } = RuleSettings.Default;
-
     /// <summary>Simulated duration of the last run.</summary>
     public TimeSpan Took { get; private set; }
 
@@ -97,12 +95,7 @@ internal sealed class StatusCliFixture(ManualClock? clock = null)
     )
     {
         var began = Clock.GetUtcNow();
-        var polling = new StatusPoll(
-            new ExporterConfig { Clusters = [.. clusters], RuleSettings = Rules },
-            transport,
-            Clock,
-            Log.Logger
-        )
+        var polling = new StatusPoll(new ExporterConfig { Clusters = [.. clusters] }, transport, Clock, Log.Logger)
         {
             SimulatedRemoval = without,
             Volumes = Scans,

@@ -16,7 +16,7 @@ internal static class Incidents
             .. Scenario.All.Select(scenario =>
                 Played(scenario, "", scenario.RepeatEvery is null ? "20:00" : "3:15", RaisedBy(scenario.Name))
             ),
-            Played(Scenario.Parse("leader-lost"), "-again-and-again", "30:00", "TermChurn"),
+            Played(Scenario.Parse("leader-lost"), "-again-and-again", "30:00", "ProcessKeepsFailing TermChurn"),
             Played(Scenario.Parse("leadership-transfer"), "-again-and-again", "30:00", "TermChurn"),
         ],
     ];

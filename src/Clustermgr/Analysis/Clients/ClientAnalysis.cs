@@ -160,7 +160,7 @@ public sealed record ClientAnalysis(
         ClientAnswer? Doubt(ClientAnswer? answer) =>
             answer is { Obstacle: null, Tried: null }
             && !requests.Writes.Latest.IsFresh
-            && services.FindSilentBlobnodes().Count > 0
+            && services.FindUnprovenBlobnodes().Count > 0
                 ? null
                 : answer;
 

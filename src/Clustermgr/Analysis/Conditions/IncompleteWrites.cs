@@ -35,6 +35,13 @@ internal static class IncompleteWrites
         {
             return [analysis.Requests.IsStarting ? kind.Unknown : kind.No];
         }
+        if (
+            snapshot.DiskIo.Shards.Count > 0
+            && snapshot.DiskIo.Shards.Values.All(host => host.Activity?.ShardsPerSecond is null)
+        )
+        {
+            return [kind.Unknown]; // until the second sample, large objects would look like many repairs
+        }
         const string Risk = "Until they are repaired, those blobs survive fewer failures. Stop no other host.";
         return kind.DecideEach(
             isKnown: true,

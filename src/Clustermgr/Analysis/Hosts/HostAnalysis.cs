@@ -65,9 +65,13 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
         Hosts.Unhealthy.Any(host => host.IsBlobnode && host.Liveness is Liveness.Starting or { IsUnavailable: true })
         || HasBlobnodeReturned(AvoidedFor);
 
-    /// <summary>The blobnodes that once answered, if none does now, and heartbeats have not shown yet whether they run.
+    /// <summary>The blobnodes that do not answer, while it is still open whether they are down.</summary>
+    public List<HostState> FindSilentBlobnodes() =>
+        FindUnprovenBlobnodes() is var silent && silent.TrueForAll(host => host.Liveness.IsUnavailable) ? [] : silent;
+
+    /// <summary>The blobnodes that once answered, if none does now, and heartbeats have not shown yet that they run.
     /// A power cut and a new firewall look the same until then. A member that starts takes every host for live.</summary>
-    public List<HostState> FindSilentBlobnodes()
+    public List<HostState> FindUnprovenBlobnodes()
     {
         if (Snapshot.AreAllMembersDown || Snapshot.Hosts.Reached.Any(place => place.Service == ServiceRecord.Blobnode))
         {
@@ -83,7 +87,7 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
                     }
             )
             .ToList();
-        if (silent.TrueForAll(host => host.Liveness.IsUnavailable))
+        if (silent.Count == 0)
         {
             return [];
         }

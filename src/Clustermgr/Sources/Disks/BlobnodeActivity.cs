@@ -2,16 +2,16 @@ namespace Clustermgr.Sources.Disks;
 
 /// <summary>When a blobnode started, and how fast it stores shards.</summary>
 /// <param name="StartedAt">In Unix seconds, by the blobnode's clock.</param>
-/// <param name="Rates">Shards a second, between the last samples.</param>
+/// <param name="Rates">Shards a second, between the last samples; null after the first.</param>
 public sealed record BlobnodeActivity(
     double StartedAt,
     DateTimeOffset At,
     long Stored,
-    (double Last, double Previous) Rates
+    (double Last, double Previous)? Rates
 )
 {
     /// <summary>The higher rate, because writes come in bursts.</summary>
-    public double ShardsPerSecond => Math.Max(Rates.Last, Rates.Previous);
+    public double? ShardsPerSecond => Rates is var (last, previous) ? Math.Max(last, previous) : null;
 
     public static BlobnodeActivity Add(BlobnodeActivity? before, BlobnodeCounters counters, DateTimeOffset at) =>
         new(
@@ -21,8 +21,8 @@ public sealed record BlobnodeActivity(
             before?.At < at
                 ? (
                     Math.Max(0, counters.StoredShards - before.Stored) / (at - before.At).TotalSeconds,
-                    before.Rates.Last
+                    before.Rates?.Last ?? 0
                 )
-                : default
+                : null
         );
 }

@@ -149,7 +149,9 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
         }
         var free = writable.Select(host => host.Free).Order().ToList();
         var median = free[(free.Count - 1) / 2];
-        var minShare = writable.Select(host => host.FreeShare).Order().ElementAt((free.Count - 1) / 2) * Thresholds.SparseHostShare;
+        var minShare =
+            writable.Select(host => host.FreeShare).Order().ElementAt((free.Count - 1) / 2)
+            * Thresholds.SparseHostShare;
         return this with
         {
             At = at,

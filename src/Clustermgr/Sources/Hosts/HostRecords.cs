@@ -46,7 +46,10 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
     private static HashSet<(string, string)> FindReached(ImmutableArray<HostRecord> all)
     {
         var isAnyBlobnodeReached = all.Any(host => host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers });
-        if (all.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true }) && !all.Any(host => host.Probes.Verdict == ProbeOutcome.Answers))
+        if (
+            all.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true })
+            && !all.Any(host => host.Probes.Verdict == ProbeOutcome.Answers)
+        )
         {
             return [];
         }

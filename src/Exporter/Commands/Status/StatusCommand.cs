@@ -166,7 +166,7 @@ internal static class StatusCommand
         }
         var fetching = ExporterAlerts.FetchAsync(exporter, clusters.Select(cluster => cluster.Name), ct);
         using var cancelPolling = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var isQuick = await Task.WhenAny(fetching, Task.Delay(ExporterAnswersWithin, ct)) == fetching;
+        var isQuick = options.Scans || await Task.WhenAny(fetching, Task.Delay(ExporterAnswersWithin, ct)) == fetching;
         var meanwhile = isQuick ? null : poll(clusters, cancelPolling.Token);
         var fetched = await fetching;
         var unreported = clusters.RemoveAll(cluster => FindReport(cluster) is not null);

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Clustermgr.Admin;
 using Clustermgr.Admin.Disks;
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
@@ -143,7 +142,7 @@ internal sealed class StatusPoll(
         {
             collector.State.AdoptDamage(exporter);
             await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => NeedsProof, Progress, stop), ct, ct);
-            if (collector.State.Analysis.Diagnosis.Holds(ConditionKind.WritesIncomplete))
+            if (collector.State.Analysis.Clients.Requests.Counted.Any(access => access.Repairs.Messages > 0))
             {
                 // Only a second sample shows how many blobs the writes have.
                 await Task.Delay(SecondPollAfter, time, ct);

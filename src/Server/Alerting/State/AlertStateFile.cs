@@ -90,7 +90,9 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
                 throw new JsonException($"it is of version {version}, this program writes version {Version}");
             }
             var saved = StoredJson.Read(text, SavedAlertsJson.Default.SavedAlerts);
-            return saved.GetOutage(wall) > SavedAlerts.MaxAge ? new(Version, saved.SavedAt, Sends: false, []) { Past = saved.Past } : saved;
+            return saved.GetOutage(wall) > SavedAlerts.MaxAge
+                ? new(Version, saved.SavedAt, Sends: false, []) { Past = saved.Past }
+                : saved;
         }
         catch (JsonException e)
         {

@@ -13,7 +13,10 @@ internal static class HostSearch
     /// <returns>The hosts by address, each with the disks that match.</returns>
     public static List<(ShownHost Host, List<ShownDisk> Disks)> Find(DiskAnalysis analysis, string text)
     {
-        var words = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Where(word => !word.Equals("disk", StringComparison.OrdinalIgnoreCase)).Distinct().ToList();
+        var words = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            .Where(word => !word.Equals("disk", StringComparison.OrdinalIgnoreCase))
+            .Distinct()
+            .ToList();
         if (words.Count == 0)
         {
             return [];
@@ -21,18 +24,24 @@ internal static class HostSearch
         var whole = Match(RemovalImpact.IsHost, (path, word) => path.TrimEnd('/') == word.TrimEnd('/'));
         return whole.Count > 0 ? whole : Match(Contains, Contains);
 
-        List<(ShownHost, List<ShownDisk>)> Match(Func<string, string, bool> isHost, Func<string, string, bool> isPath) =>
+        List<(ShownHost, List<ShownDisk>)> Match(
+            Func<string, string, bool> isHost,
+            Func<string, string, bool> isPath
+        ) =>
             [
                 .. from host in ShownHost.List(analysis)
                 let rest = words.FindAll(word => !isHost(host.Url, word))
-                let disks = host.Disks.Where(disk => rest.TrueForAll(word => IsId(disk, word) || isPath(disk.Path, word))).ToList()
+                let disks = host
+                    .Disks.Where(disk => rest.TrueForAll(word => IsId(disk, word) || isPath(disk.Path, word)))
+                    .ToList()
                 where rest.Count == 0 || disks.Count > 0
                 orderby SortValue.GetKey(RemovalImpact.NormalizeHost(host.Url))
                 select (host, disks),
             ];
     }
 
-    private static bool IsId(ShownDisk disk, string word) => ulong.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var id) && id == disk.Id;
+    private static bool IsId(ShownDisk disk, string word) =>
+        ulong.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var id) && id == disk.Id;
 
     private static bool Contains(string text, string word) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
 }

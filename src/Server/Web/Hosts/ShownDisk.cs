@@ -19,7 +19,8 @@ internal sealed record ShownDisk(DiskAnalysis Analysis, string Host, DiskRecord?
     public DiskMeasurement? Measured => Chunks is { } chunks ? Analysis.Health.Measure(Host, chunks) : null;
 
     /// <summary>Whether a newer disk is at the same path; null if that is not known.</summary>
-    private bool? IsReplaced => Analysis.Snapshot.Disks.Replaced.TryGetValue(Id, out var isReplaced) ? isReplaced : null;
+    private bool? IsReplaced =>
+        Analysis.Snapshot.Disks.Replaced.TryGetValue(Id, out var isReplaced) ? isReplaced : null;
 
     /// <summary>Returns what is wrong with the disk, and a rank that is lowest for the worst; null if nothing is.</summary>
     public (int Rank, Message Words)? FindFault() =>
@@ -38,7 +39,8 @@ internal sealed record ShownDisk(DiskAnalysis Analysis, string Host, DiskRecord?
     public (bool? MayBePulled, string Reason) DecidePull()
     {
         // No number of units lets a normal disk be pulled, so its used chunks can stand in for them.
-        var units = State == DiskState.Normal ? Chunks?.Used : Analysis.Snapshot.Disks.Progress.GetValueOrDefault(Id)?.Left;
+        var units =
+            State == DiskState.Normal ? Chunks?.Used : Analysis.Snapshot.Disks.Progress.GetValueOrDefault(Id)?.Left;
         var (mayBePulled, reason) = PullDecision.Decide(State, units, Path);
         return (mayBePulled & !IsReplaced, reason);
     }

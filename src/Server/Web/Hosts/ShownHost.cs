@@ -19,7 +19,12 @@ internal sealed record ShownHost(DiskAnalysis Analysis, string Service, string U
     public HostSpace? Space => Analysis.Snapshot.HostChunks?.Hosts.GetValueOrDefault(Url);
 
     /// <summary>The address without its port, which names all processes of the machine.</summary>
-    public string Machine => RemovalImpact.NormalizeHost(Url) is var address && address.LastIndexOf(':') is > 0 and var colon && !address.EndsWith(']') ? address[..colon] : address;
+    public string Machine =>
+        RemovalImpact.NormalizeHost(Url) is var address
+        && address.LastIndexOf(':') is > 0 and var colon
+        && !address.EndsWith(']')
+            ? address[..colon]
+            : address;
 
     public IEnumerable<ShownDisk> Disks
     {
@@ -40,7 +45,9 @@ internal sealed record ShownHost(DiskAnalysis Analysis, string Service, string U
     /// <summary>Lists the blobnodes that have disks, then the other registered processes, then the members.</summary>
     public static IEnumerable<ShownHost> List(DiskAnalysis analysis) =>
         ListBlobnodes(analysis)
-            .Concat(analysis.Snapshot.Hosts.All.Select(host => new ShownHost(analysis, host.Service, host.Url, host.Idc)))
+            .Concat(
+                analysis.Snapshot.Hosts.All.Select(host => new ShownHost(analysis, host.Service, host.Url, host.Idc))
+            )
             .Concat(analysis.Snapshot.Members.Select(member => new ShownHost(analysis, Member, member.Name, "")))
             .DistinctBy(host => (host.Service, host.Url));
 
@@ -66,7 +73,7 @@ internal sealed record ShownHost(DiskAnalysis Analysis, string Service, string U
         {
             return process is null ? null : (process, liveness != Liveness.Healthy);
         }
-        var worst = UiMessages.DiskIs(faults.MinBy(fault => fault.Rank).Words);
+        var worst = UiMessages.WorstDiskIs(faults.MinBy(fault => fault.Rank).Words);
         return (liveness is null or Liveness.Healthy ? worst : Messages.List(process!, worst), true);
     }
 }

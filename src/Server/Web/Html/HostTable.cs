@@ -30,10 +30,15 @@ internal static class HostTable
             .ToHashSet();
         var shown = hosts
             .OrderByDescending(host => unhealthy.Contains(host.Url))
-            .ThenByDescending(host => host.Space is { } space ? space.Used / Math.Max(1, (double)space.Used + space.Free) : -1)
+            .ThenByDescending(host =>
+                host.Space is { } space ? space.Used / Math.Max(1, (double)space.Used + space.Free) : -1
+            )
             .ThenBy(host => SortValue.GetKey(host.Url), StringComparer.Ordinal)
             .Take(MaxHosts);
-        var caption = hosts.Count > MaxHosts ? UiMessages.FullestHosts(MaxHosts, HtmlText.Count(hosts.Count)) : UiMessages.HostsCaption;
+        var caption =
+            hosts.Count > MaxHosts
+                ? UiMessages.FullestHosts(MaxHosts, HtmlText.Count(hosts.Count))
+                : UiMessages.HostsCaption;
         var updated = UiMessages.Updated(TimeText.Ago(snapshot.ToWallClock(chunks.At)));
         var table = new TableBuilder<ShownHost>(shown)
             .Add(UiMessages.Host, host => new(host.Url) { Html = Link(snapshot.Cluster, host.Url) })
@@ -53,12 +58,21 @@ internal static class HostTable
 
     public static Markup RenderDisks(ShownHost host, IEnumerable<ShownDisk> disks)
     {
-        var table = new TableBuilder<ShownDisk>(disks.OrderBy(disk => (disk.FindFault()?.Rank ?? int.MaxValue, disk.Id)))
+        var table = new TableBuilder<ShownDisk>(
+            disks.OrderBy(disk => (disk.FindFault()?.Rank ?? int.MaxValue, disk.Id))
+        )
             .Add(UiMessages.Disk, disk => ReportCell.Id(disk.Id))
             .Add(UiMessages.Path, disk => ReportCell.From(disk.Path))
             .Add(UiMessages.State, State)
-            .Add(UiMessages.Health, disk => disk.Measured is { } measured ? DiskReports.Health(measured.Health) : ReportCell.Unknown)
-            .AddNumber(UiMessages.LatencyAndPeers, disk => ReportCell.From(disk.Measured?.FormatLatencies()), isVolatile: true)
+            .Add(
+                UiMessages.Health,
+                disk => disk.Measured is { } measured ? DiskReports.Health(measured.Health) : ReportCell.Unknown
+            )
+            .AddNumber(
+                UiMessages.LatencyAndPeers,
+                disk => ReportCell.From(disk.Measured?.FormatLatencies()),
+                isVolatile: true
+            )
             .AddNumber(UiMessages.ChunksUsed, disk => UsedShare(disk.Chunks?.Used, disk.Chunks?.Free))
             .AddNumber(UiMessages.Free, disk => ReportCell.Count(disk.Chunks?.Free))
             .Add(UiMessages.MayBePulled, DescribePull)
@@ -74,9 +88,15 @@ internal static class HostTable
     private static ReportCell DescribePull(ShownDisk disk) =>
         disk.DecidePull() switch
         {
-            (true, var reason) => new("yes") { Html = Markup.Join([Messages.Yes, Tag.Create("small", [("lang", "en")], reason)]) },
+            (true, var reason) => new("yes")
+            {
+                Html = Markup.Join([Messages.Yes, Tag.Create("small", [("lang", "en")], reason)]),
+            },
             (false, _) => ReportCell.From(Messages.No),
-            _ => new("unknown") { Html = AlertItems.RenderCommand(CommandText.Create($"disk show {disk.Id}", disk.Analysis.Snapshot)) },
+            _ => new("unknown")
+            {
+                Html = AlertItems.RenderCommand(CommandText.Create($"disk show {disk.Id}", disk.Analysis.Snapshot)),
+            },
         };
 
     /// <summary>Renders the number of blobnodes that no probe could verify, excluding those not yet probed.</summary>

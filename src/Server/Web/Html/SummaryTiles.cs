@@ -123,7 +123,9 @@ internal static class SummaryTiles
             : DiskFacts.GetCapacity(analysis.Storage) is { } capacity && space?.Writable is { } writable
                 ? UiMessages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
             : Message.Verbatim("");
-        TimeSpan? left = lastsSeconds is { } seconds ? TimeSpan.FromSeconds(Math.Min(seconds, MaxTimeLeft.TotalSeconds)) : null;
+        TimeSpan? left = lastsSeconds is { } seconds
+            ? TimeSpan.FromSeconds(Math.Min(seconds, MaxTimeLeft.TotalSeconds))
+            : null;
         return Tile(
             UiMessages.Writable,
             HtmlText.Bytes(space?.Writable),

@@ -24,7 +24,9 @@ public sealed class GeneratedRulesTests
     [Fact]
     public void ARecordThatBothFilesHaveIsTheSameInBoth()
     {
-        var pairs = Records(TicketRules.Read()).Join(Records(BuiltInRules.Read()), rule => rule.Key, rule => rule.Key, (ticket, page) => (ticket, page)).ToList();
+        var pairs = Records(TicketRules.Read())
+            .Join(Records(BuiltInRules.Read()), rule => rule.Key, rule => rule.Key, (ticket, page) => (ticket, page))
+            .ToList();
 
         Assert.NotEmpty(pairs);
         Assert.All(pairs, pair => Assert.Equal(pair.page.Value, pair.ticket.Value));
