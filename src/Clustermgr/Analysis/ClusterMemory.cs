@@ -47,7 +47,8 @@ public sealed record ClusterMemory
 
     public PageList Paging { get; init; } = PageList.None;
 
-    /// <summary>A one-off check cannot wait, so it takes each fault as lasting, and opens pages without their delays.</summary>
+    /// <summary>A one-off check cannot wait, so it takes each fault as lasting, and opens pages without their
+    /// delays.</summary>
     public bool IsOneOffCheck { get; init; }
 
     internal bool HasOutagePaged => Paging.IsOutageOpen;

@@ -35,7 +35,8 @@ public static class Thresholds
     /// the first poll.</summary>
     public static readonly TimeSpan FirstAppliesWithin = TimeSpan.FromSeconds(2);
 
-    /// <summary>A host is low on space if its share of free chunks is below this fraction of the median host's.</summary>
+    /// <summary>A host is low on space if its share of free chunks is below this fraction of the median
+    /// host's.</summary>
     public const double SparseHostShare = 0.1;
 
     /// <summary>The number of polls for which a down member's new failure reason must persist to be logged.</summary>

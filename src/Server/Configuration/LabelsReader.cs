@@ -41,7 +41,8 @@ internal static class LabelsReader
         "task",
     ];
 
-    /// <summary>Label names of the series about conditions and pages. They work if every scrape has honor_labels.</summary>
+    /// <summary>Label names of the series about conditions and pages. They work if every scrape has
+    /// honor_labels.</summary>
     public static readonly ImmutableArray<string> Discouraged = ["condition", "page", "scope", "subject", "text"];
 
     public static ImmutableSortedDictionary<string, string> Read(ConfigSection cluster)

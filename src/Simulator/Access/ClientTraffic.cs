@@ -13,7 +13,8 @@ internal sealed class ClientTraffic(SimulationState state)
     /// <summary>The share of writes that fail even in a healthy cluster.</summary>
     public double BackgroundShare { get; set; }
 
-    /// <summary>The blobs of each write. The blobnodes count their shards, and the access service only the request.</summary>
+    /// <summary>The blobs of each write. The blobnodes count their shards, and the access service only the
+    /// request.</summary>
     public int BlobsPerWrite { get; set; } = 1;
 
     /// <summary>The share of blobs that miss a shard even in a healthy cluster.</summary>
@@ -109,7 +110,8 @@ internal sealed class ClientTraffic(SimulationState state)
             state.Access.Traits.HasFlag(AccessTraits.Balanced) && state.Now.Second / 20 == 1 ? $"second {host}" : host
         );
 
-    /// <summary>A damaged disk fails each of its writes: ten a second, for clients that write one blob at a time.</summary>
+    /// <summary>A damaged disk fails each of its writes: ten a second, for clients that write one blob at a
+    /// time.</summary>
     public string ListShardMetrics(SimulatedService blobnode, IEnumerable<Disk> disks)
     {
         var counters = Find(blobnode.Host);

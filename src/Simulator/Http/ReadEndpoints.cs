@@ -79,7 +79,8 @@ internal sealed class ReadEndpoints(SimulationState state)
             where request.Text("prefix") == $"{SimulatedScheduler.Drop}-{disk.Id}-"
             from volume in state.Volumes.GetVolumesOn(disk).Take(1)
             where state.Volumes.IsHeld(volume, disk)
-            let job = $$$"""{"state":1,"source_vuid":{{{(ulong)volume.Id << 32}}},"destination":{"disk_id":0,"host":""}}"""
+            let unit = (ulong)volume.Id << 32
+            let job = $$$"""{"state":1,"source_vuid":{{{unit}}},"destination":{"disk_id":0,"host":""}}"""
             select new JsonObject { ["value"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(job)) };
         return SimulatedAnswer.Json(new JsonObject { ["kvs"] = new JsonArray([.. waiting]) });
     }

@@ -1,6 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Serving;
 
-/// <summary>Measures the search of the status page in a cluster of 14,400 disks, including the rest of the page.</summary>
+/// <summary>Measures the search of the status page in a cluster of 14,400 disks, including the rest of the
+/// page.</summary>
 internal static class FindBenchmark
 {
     private const double MaxMilliseconds = 100;

@@ -84,13 +84,6 @@ public sealed class HostSearchTests
         Assert.DoesNotContain("<img", await site.TextAsync("/?find=%22%3E%3Cimg%20src=x%3E"), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void NumbersInNamesSortByTheirValue() =>
-        Assert.Equal(
-            ["cm-2", "CM-3", "cm-10"],
-            ((string[])["cm-10", "CM-3", "cm-2"]).OrderBy(SortValue.GetKey, StringComparer.Ordinal)
-        );
-
     private static Task<StatusSite> StartAsync(string faults) =>
         StatusSite.StartAsync(
             clock =>

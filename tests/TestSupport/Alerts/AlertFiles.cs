@@ -16,7 +16,8 @@ internal static class AlertFiles
 
     public static IReadOnlyList<string> AlertNames => [.. Alerts.Select(alert => alert.Text("alert"))];
 
-    /// <summary>The metric names that an expression may use: exported metrics, and those that Prometheus records.</summary>
+    /// <summary>The metric names that an expression may use: exported metrics, and those that Prometheus
+    /// records.</summary>
     public static IReadOnlySet<string> SeriesNames =>
         Catalogue
             .Cluster.Select(entry => entry.Family.Name)

@@ -170,7 +170,8 @@ internal static class ClientConditions
             );
     }
 
-    /// <summary>These conditions wait for the delay of the page about requests, so that a burst of errors is none.</summary>
+    /// <summary>These conditions wait for the delay of the page about requests, so that a burst of errors is
+    /// none.</summary>
     private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer) =>
         answer is { Failing.IsEmpty: false } && analysis.Raft.Memory.HaveRequestsKeptFailing;
 

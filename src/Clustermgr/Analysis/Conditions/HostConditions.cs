@@ -21,7 +21,8 @@ internal static class HostConditions
             .Take(Finding.MaxNames)
             .Select(host => new Sentence(
                 host.UnregisteredDisk is { } disk
-                    ? $"{host.Url} has loaded {disk.Path} as disk {disk.Id}, which is not registered, so clustermgr rejects its heartbeats."
+                    ? $"{host.Url} has loaded {disk.Path} as disk {disk.Id}, which is not registered, so "
+                        + "clustermgr rejects its heartbeats."
                     : $"{host.Url} {DescribeState(host.Liveness)}.",
                 // The sentences about the other states say more than a title does.
                 host.Liveness

@@ -7,7 +7,8 @@ public static class PullDecision
 {
     public const string InUse = "it is in use";
 
-    /// <param name="units">The volume units on the disk; null if they are not known, and then neither is the answer.</param>
+    /// <param name="units">The volume units on the disk; null if they are not known, and then neither is the
+    /// answer.</param>
     public static (bool? MayBePulled, string Reason) Decide(DiskState state, long? units, string path)
     {
         var beforeStart = $"before the blobnode starts again, take {path} out of disks in its file";

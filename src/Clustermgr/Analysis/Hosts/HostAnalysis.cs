@@ -70,7 +70,8 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
         FindUnprovenBlobnodes() is var silent && silent.TrueForAll(host => host.Liveness.IsUnavailable) ? [] : silent;
 
     /// <summary>The blobnodes that once answered, if none does now, and heartbeats have not shown yet that they run.
-    /// A power cut and a new firewall look the same until then. A member that starts takes every host for live.</summary>
+    /// A power cut and a new firewall look the same until then. A member that starts takes every host for
+    /// live.</summary>
     public List<HostState> FindUnprovenBlobnodes()
     {
         if (Snapshot.AreAllMembersDown || Snapshot.Hosts.Reached.Any(place => place.Service == ServiceRecord.Blobnode))

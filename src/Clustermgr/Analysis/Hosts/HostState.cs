@@ -15,7 +15,7 @@ public sealed record HostState : HostRecord
     /// <summary>Normal disks that the running blobnode has not loaded.</summary>
     public ImmutableArray<DiskChunks> LostDisks { get; init; } = [];
 
-    /// <summary>A disk that the blobnode has loaded, and that clustermgr has refused. clustermgr rejects every heartbeat
-    /// that contains it, so all disks of the host expire.</summary>
+    /// <summary>A disk that the blobnode has loaded, and that clustermgr has refused. clustermgr rejects every
+    /// heartbeat that contains it, so all disks of the host expire.</summary>
     public LoadedDisk? UnregisteredDisk { get; init; }
 }

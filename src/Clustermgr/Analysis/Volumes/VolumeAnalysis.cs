@@ -24,7 +24,8 @@ public sealed class VolumeAnalysis(DiskAnalysis storage)
     /// <param name="isRemoved">Selects the units of a simulated removal; null for the present state.</param>
     public VolumeDamage Evaluate(VolumeRow volume, Func<VolumeUnit, bool>? isRemoved = null, bool trustsScore = true)
     {
-        // A read-only disk, also one that is being dropped, gets no new units. Clients still write to those that it has.
+        // A read-only disk, also one that is being dropped, gets no new units. Clients still write to those that it
+        // has.
         var (lostFrom, unwritableFrom) = isRemoved is null
             ? (UnitState.Lost, UnitState.ReadOnly)
             : (UnitState.Doubtful, UnitState.Doubtful);

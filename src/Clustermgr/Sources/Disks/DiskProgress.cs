@@ -27,7 +27,8 @@ public sealed record DiskProgress(
 
     public long Done => Total - Left;
 
-    /// <summary>The scheduler's first few jobs for the disk; read only while the disk is stalled, or its drop pauses.</summary>
+    /// <summary>The scheduler's first few jobs for the disk; read only while the disk is stalled, or its drop
+    /// pauses.</summary>
     public ImmutableArray<DiskJob> Jobs { get; init; } = [];
 
     /// <summary>The volumes on the disk that proxies hold; read only while a drop pauses.</summary>

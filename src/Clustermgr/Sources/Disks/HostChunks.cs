@@ -40,7 +40,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     /// <summary>The median number of free chunks per writable host; null if there is no such host.</summary>
     public long? Median { get; private init; }
 
-    /// <summary>The hosts whose share of free chunks is below a tenth of the median share, fewest chunks first.</summary>
+    /// <summary>The hosts whose share of free chunks is below a tenth of the median share, fewest chunks
+    /// first.</summary>
     public ImmutableArray<HostSpace> Sparse { get; private init; } = [];
 
     /// <summary>Returns the disks that are read-only, but not being dropped, by id.</summary>

@@ -75,7 +75,8 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
             : Check.Fail(Link, $"version {found} is loaded, and the exporter has version {version}", Fix);
     }
 
-    /// <summary>The exporter applies the durations of the alert Ticket. Rules that were printed with --set do so too.</summary>
+    /// <summary>The exporter applies the durations of the alert Ticket. Rules that were printed with --set do so
+    /// too.</summary>
     private Check? FindDoubleDelay()
     {
         var ticket = loaded.Find(rule => $"{rule["name"]}" == Ticket.AlertName);

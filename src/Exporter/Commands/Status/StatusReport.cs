@@ -99,7 +99,8 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             )
             : this;
 
-    /// <summary>Calls no removal safe while writes lack a unit, unless it is that of the host which they miss.</summary>
+    /// <summary>Calls no removal safe while writes lack a unit, unless it is that of the host which they
+    /// miss.</summary>
     public StatusReport CheckIncompleteWrites()
     {
         List<string> hosts =

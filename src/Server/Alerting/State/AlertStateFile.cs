@@ -75,7 +75,8 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         storage.TryWrite(Name, text);
     }
 
-    /// <summary>Loads the saved state. Returns null if the file is missing or unusable. Of an old one, only the samples still count.</summary>
+    /// <summary>Loads the saved state. Returns null if the file is missing or unusable. Of an old one, only the samples
+    /// still count.</summary>
     public SavedAlerts? Load(DateTimeOffset wall)
     {
         try

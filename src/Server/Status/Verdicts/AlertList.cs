@@ -20,7 +20,8 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
     /// <summary>Alerts with the name and subject of a more severe one. Only the API lists them.</summary>
     public ImmutableArray<Alert> Outranked { get; init; } = [];
 
-    /// <summary>The forecast of WritableSpaceRunway for the blobnodes; null during the first day, or without growth.</summary>
+    /// <summary>The forecast of WritableSpaceRunway for the blobnodes; null during the first day, or without
+    /// growth.</summary>
     public double? SpaceLastsSeconds { get; init; }
 
     /// <summary>Whether a page of the analysis wakes somebody. False if the site has dropped or demoted it.</summary>

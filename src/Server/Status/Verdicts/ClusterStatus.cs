@@ -64,19 +64,22 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     }
 
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
-    public bool IsOver => Incidents.IsEmpty && Firing.Any() && Firing.All(IsFaultGone);
+    public bool IsOver => Incidents.IsEmpty && Firing.Any() && Firing.All(IsFaultGone) && !Alerts.Any(IsAboutToFire);
 
     /// <summary>Sorts a fault that is over after all live ones, whatever still fires for it.</summary>
     public int Urgency =>
         IsOver ? 1
         : Incidents is [{ IsOver: true }] && Alerts.All(alert => alert.Incident is not null) ? 2
-        : Counts.GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact);
+        : AlertCounts
+            .Of(Alerts.Where(alert => !IsLeftOver(alert)).Select(alert => (alert.IsPage, alert.IsFiring)))
+            .GetUrgency(Verdict.Kind, Incidents.FirstOrDefault()?.Impact);
 
     private bool IsEvaluated => Snapshot.PolledOnce && Evaluated is not null;
 
     private IEnumerable<Alert> Firing => Alerts.Where(alert => alert.IsFiring);
 
-    private bool HasFiringPage => Firing.Any(alert => alert.IsPage && !alert.IsTestPage);
+    private bool HasFiringPage =>
+        Firing.Any(alert => alert is { IsPage: true, IsTestPage: false } && !IsLeftOver(alert));
 
     public IEnumerable<Alert> GetPages(Incident incident) =>
         Alerts.Where(alert => alert.IsPage && alert.Incident == incident);
@@ -94,6 +97,13 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
         _linkedAlerts ??= new(() => Evaluated!.Link(Analysis));
         return _linkedAlerts.Value;
     }
+
+    private bool IsLeftOver(Alert alert) => alert.Incident is null && IsFaultGone(alert);
+
+    private bool IsAboutToFire(Alert alert) =>
+        alert is { IsFiring: false, Condition: { } condition }
+        && !alert.IsLongPending(Snapshot.WallClockAt)
+        && Analysis.Diagnosis.GetState(condition) == ConditionState.Yes;
 
     /// <summary>Whether a firing alert only waits to resolve.</summary>
     public bool IsFaultGone(Alert alert)

@@ -22,7 +22,8 @@ internal sealed record ShownDisk(DiskAnalysis Analysis, string Host, DiskRecord?
     private bool? IsReplaced =>
         Analysis.Snapshot.Disks.Replaced.TryGetValue(Id, out var isReplaced) ? isReplaced : null;
 
-    /// <summary>Returns what is wrong with the disk, and a rank that is lowest for the worst; null if nothing is.</summary>
+    /// <summary>Returns what is wrong with the disk, and a rank that is lowest for the worst; null if nothing
+    /// is.</summary>
     public (int Rank, Message Words)? FindFault() =>
         (State, Measured?.Health) switch
         {

@@ -146,8 +146,8 @@ internal static partial class QueryChecks
     [GeneratedRegex(@"rate\(([^\[]+)\[\$__rate_interval\]\) or rate\(\1\[4m\]\)")]
     public static partial Regex RateWithFallback();
 
-    // Matches a hard-coded duration in a range, subquery step or offset. Those of the time until full are allowed, because
-    // it is always computed over days.
+    // Matches a hard-coded duration in a range, subquery step or offset. Those of the time until full are allowed,
+    // because it is always computed over days.
     [GeneratedRegex(@"\[(?![23]d:1h\])([^\]]*\b\d+(ms|[smhdwy])|\s*\d)[^\]]*\]|\boffset\s+(?!1d\))-?\d+\w*")]
     private static partial Regex Interval();
 
