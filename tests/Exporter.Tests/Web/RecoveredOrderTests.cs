@@ -1,3 +1,4 @@
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Tests.Web;
