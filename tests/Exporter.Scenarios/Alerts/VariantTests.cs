@@ -130,6 +130,13 @@ public sealed class VariantTests
         );
     }
 
+    /// <summary>Sidecars find the members themselves, so none is listed twice. They poll a learner, and share a
+    /// member's partition, so the others report both as down.</summary>
+    private static string[] ListToldOtherwise(AlertTimeline timeline) =>
+        timeline.TicketNames.Contains("MemberDown")
+            ? ["MemberListedTwice", "LearnerStuck", "MemberIsolated"]
+            : ["MemberListedTwice"];
+
     private static void AssertSameAlerts(AlertIncident incident, ExporterPlacement watching)
     {
         var alone = Matrix.Timeline(incident);
@@ -144,6 +151,7 @@ public sealed class VariantTests
                 .TicketNames.Intersect(alone.TicketNames)
                 .Where(Incidents.IsCheckedInVariants)
                 .Except(timeline.TicketNames)
+                .Except(watching == ExporterPlacement.Sidecars ? ListToldOtherwise(timeline) : [])
         );
         AssertAlertsResolve(incident, alone, timeline);
     }
