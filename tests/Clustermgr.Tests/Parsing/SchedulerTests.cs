@@ -120,6 +120,19 @@ public sealed class SchedulerTests : ClientTestBase
     private static void Is<T>(Outcome expected, Answer<T> answer)
         where T : class => Assert.Equal((expected, null), (answer.Outcome, answer.Value));
 
+    [Fact]
+    public async Task DeletionsThatWaitForACompactionAreNoErrors()
+    {
+        var answer = await StatsOfAsync(
+            """
+            {"blob_delete":{"enable":true,"total_err_cnt":80,
+            "err_stats":["chunk is compacting: 92.50%[74]","i/o timeout: 7.50%[6]"]}}
+            """
+        );
+
+        Assert.Equal(6, answer.Value!.Task(TaskReading.BlobDelete)!.Errors);
+    }
+
     private Task<Answer<SchedulerReading>> StatsOfAsync(string body, int status = 200) =>
         AnswerAsync(status, body, client => client.GetStatsAsync(Ct));
 

@@ -65,10 +65,11 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
     public static async Task<ExporterAlerts> FetchAsync(
         ExporterAddress exporter,
         IEnumerable<string> clusters,
-        CancellationToken ct
+        CancellationToken ct,
+        HttpMessageHandler? transport = null
     )
     {
-        using var client = new ExporterClient(exporter, RequestTimeout);
+        using var client = new ExporterClient(exporter, RequestTimeout, transport);
         ExporterAlerts? alerts = null;
         try
         {

@@ -130,7 +130,7 @@ internal static class StatusCommand
             Progress = text => session.Error.WriteLine(text),
         };
         return ShowAsync(
-            isFirst => FetchAsync(config, options, (targets, stop) => PollAsync(targets, isFirst, stop), ct),
+            isFirst => FetchAsync(config, options, session, (targets, stop) => PollAsync(targets, isFirst, stop), ct),
             options,
             session,
             ct
@@ -154,6 +154,7 @@ internal static class StatusCommand
     private static async Task<IClusterReport[]> FetchAsync(
         ExporterConfig config,
         StatusOptions options,
+        AdminSession session,
         Func<ImmutableArray<ClusterConfig>, CancellationToken, Task<IReadOnlyDictionary<string, StatusReport>>> poll,
         CancellationToken ct
     )
@@ -164,9 +165,14 @@ internal static class StatusCommand
             var own = await poll(clusters, ct);
             return [.. clusters.Select(cluster => AddAlerts(own[cluster.Name], null))];
         }
-        var fetching = ExporterAlerts.FetchAsync(exporter, clusters.Select(cluster => cluster.Name), ct);
+        var fetching = ExporterAlerts.FetchAsync(
+            exporter,
+            clusters.Select(cluster => cluster.Name),
+            ct,
+            session.CreateExporterTransport?.Invoke()
+        );
         using var cancelPolling = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var isQuick = options.Scans || await Task.WhenAny(fetching, Task.Delay(ExporterAnswersWithin, ct)) == fetching;
+        var isQuick = await Task.WhenAny(fetching, Task.Delay(ExporterAnswersWithin, ct)) == fetching;
         var meanwhile = isQuick ? null : poll(clusters, cancelPolling.Token);
         var fetched = await fetching;
         var unreported = clusters.RemoveAll(cluster => FindReport(cluster) is not null);

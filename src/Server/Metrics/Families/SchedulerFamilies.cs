@@ -98,7 +98,8 @@ internal static class SchedulerFamilies
             "clustermgr_task_errors_total",
             "task",
             "Errors of a background task, summed over all schedulers.",
-            "/stats: total_err_cnt of shard_repair and blob_delete. A scheduler resets its count when it restarts. "
+            "/stats: total_err_cnt of shard_repair and blob_delete, without deletions that wait for a compaction. "
+                + "A scheduler resets its count when it restarts. "
                 + Absent,
             analysis =>
                 (analysis.Snapshot.Scheduler.Errors?.ByTask ?? []).OrderByDescending(

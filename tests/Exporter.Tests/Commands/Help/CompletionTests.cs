@@ -64,7 +64,7 @@ public sealed class CompletionTests : IDisposable
         Assert.Equal((0, ""), Complete("status", "--config.file=/nowhere", "--cluster", ""));
         Assert.Equal((0, ""), Complete("status", "--cluster", ""));
         Assert.Equal(0, Complete().Exit);
-        Assert.Equal((0, ""), Complete("member", "remove", $"--config.file={file}", "--peer=")); // no cluster is selected
+        Assert.Equal((0, ""), Complete("member", "remove", $"--config.file={file}", "--peer=")); // without a cluster
     }
 
     [Fact]
