@@ -13,6 +13,10 @@ internal static class HostOutages
     public static ImmutableDictionary<string, DateTimeOffset> Advance(HostAnalysis analysis)
     {
         var (snapshot, before) = (analysis.Snapshot, analysis.Raft.Memory.HostsDownSince);
+        if (before.IsEmpty && snapshot.Hosts.Suspects.IsEmpty)
+        {
+            return before;
+        }
         var next = before.ToBuilder();
         foreach (var host in snapshot.Hosts.Suspects.Where(host => !before.ContainsKey(host.Url) && Fails(host)))
         {
