@@ -21,6 +21,8 @@ public sealed class StatusPageAccessTests(
             "?cluster=prod-lost",
             "runbooks?cluster=prod-disk",
             "metrics.md",
+            "?alerts",
+            "?cluster=prod-disk&find=disk1",
             "alerting.md"
         );
 

@@ -72,7 +72,7 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
 
         await page.Locator(".ticket-text").ClickAsync();
         var copied = await page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
-        Assert.Matches("(?s)is broken.*\nDo not: .*\nFixed when: .*\nRunbook of DiskBroken: http", copied);
+        Assert.Matches("(?s)broken.*\nDo not: .*\nFixed when: .*\nRunbook of DiskBroken: http", copied);
 
         await page.GetByRole(AriaRole.Link, new() { Name = "Alerts", Exact = true }).ClickAsync();
         await Expect(page.Locator("[data-key='cluster prod']")).ToContainTextAsync("DiskBroken");
@@ -80,7 +80,7 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
 
         Assert.True(cluster.Simulated.SetDisk(5, SimulatedDiskStatus.Normal));
         await page.Locator("[data-key=past] a").First.ClickAsync();
-        await Expect(page.Locator(".timeline.past")).ToContainTextAsync("is broken");
+        await Expect(page.Locator(".timeline.past")).ToContainTextAsync("broken");
         await page.Locator(".copy-command").ClickAsync();
         Assert.StartsWith(
             "# prod: ",

@@ -393,7 +393,7 @@ public static class Messages
     public static Message ConnectHost(Message names) => Of($"Check the firewall and network of {names}.");
 
     public static Message UnloadDisk(Message places) =>
-        Of($"Take {places} out of disks in the blobnode's file, and restart the blobnode.");
+        Of($"Once the old disk is marked broken, take {places} out of disks in the blobnode's file, and restart it.");
 
     public static Message TransferLeadership(Message node) => Of($"Transfer leadership to node {node}.");
 

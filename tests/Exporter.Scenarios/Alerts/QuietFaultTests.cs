@@ -33,9 +33,9 @@ public sealed class QuietFaultTests
     }
 
     [Theory]
-    [InlineData("0:30 mount 5 empty")]
-    [InlineData("0:10 disk 5 broken; 0:30 mount 5 empty")]
-    public void ADiskThatClustermgrHasRefusedIsNamedWithItsHostAndPath(string steps)
+    [InlineData("0:30 mount 5 empty", "MountDisks 10.1.0.2:8889:/data/disk1; GiveUpDisk 5; ")]
+    [InlineData("0:10 disk 5 broken; 0:30 mount 5 empty", "")]
+    public void ADiskThatClustermgrHasRefusedIsNamedWithItsHostAndPath(string steps, string before)
     {
         var analysis = Play("3:00", steps);
 
@@ -45,7 +45,11 @@ public sealed class QuietFaultTests
             incident.Title,
             StringComparison.Ordinal
         );
-        Assert.Equal("UnloadDisk 10.1.0.2:8889:/data/disk1", Describe(incident.Remediation[0]));
+        Assert.StartsWith(
+            $"{before}UnloadDisk 10.1.0.2:8889:/data/disk1",
+            string.Join("; ", incident.Remediation.Select(Describe)),
+            StringComparison.Ordinal
+        );
         Assert.Null(analysis.Volumes.Risk.UnknownReason);
         Assert.DoesNotContain(analysis.Incidents, found => found.Cause == "disk_lost");
     }

@@ -233,12 +233,18 @@ internal static class HostCauses
                 same.Key == RemediationAction.UnloadDisk ? Unload([.. same]) : Step(same.Key!.Value, [.. same])
             );
 
+    /// <summary>A blobnode does not start while its file lacks a disk that clustermgr lists as normal.</summary>
     private static IEnumerable<RemediationStep> Unload(List<HostState> hosts) =>
         [
-            new(RemediationAction.UnloadDisk, [.. hosts.Select(host => $"{host.Name}:{host.UnregisteredDisk!.Path}")]),
             .. from host in hosts
             from disk in host.LostDisks
-            select new RemediationStep(RemediationAction.GiveUpDisk, $"{disk.Id}") { IsFallback = true },
+            from step in (RemediationStep[])
+                [
+                    new(RemediationAction.MountDisks, $"{host.Name}:{disk.Path}"),
+                    new(RemediationAction.GiveUpDisk, $"{disk.Id}"),
+                ]
+            select step,
+            new(RemediationAction.UnloadDisk, [.. hosts.Select(host => $"{host.Name}:{host.UnregisteredDisk!.Path}")]),
         ];
 
     private static RemediationAction? GetAction(HostState host) =>
