@@ -6,7 +6,7 @@ namespace Clustermgr.Sources.Scheduler;
 /// <param name="Preparing">A number of jobs over all disks, as are Working, Finishing, Total and Done.</param>
 /// <param name="Total">Total and Done are wrong for disk_drop and at the start of disk_repair. The number of units left
 /// on a disk is exact.</param>
-/// <param name="Errors">Errors since the scheduler started, without deletions that had to wait for a compaction.</param>
+/// <param name="Errors">Errors since the scheduler started, except deletions that wait for a compaction.</param>
 public sealed record TaskReading(
     string Task,
     bool? Enabled,
