@@ -57,7 +57,7 @@ internal static class SchedulerParser
             // Just after a repair starts, the scheduler can report a negative number of finished jobs.
             NotNegative(task.Signed("total_tasks_cnt"u8, absent: Absent.Anywhere)),
             NotNegative(task.Signed("repaired_tasks_cnt"u8, absent: Absent.Anywhere)),
-            // A healthy, busy cluster retried 2% of its deletions because their chunk was being compacted.
+            // A healthy, busy cluster retries up to 2% of its deletions, because their chunk is being compacted.
             NotNegative(
                 task.Figure("total_err_cnt"u8, absent: Absent.Anywhere)
                     - (name == TaskReading.BlobDelete ? CountErrors(task, "chunk is compacting") : 0)
