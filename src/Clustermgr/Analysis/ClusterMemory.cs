@@ -45,6 +45,9 @@ public sealed record ClusterMemory
     /// <summary>When each failed blobnode, proxy and scheduler went out of service, by URL.</summary>
     public ImmutableDictionary<string, DateTimeOffset> HostsDownSince { get; init; } = [];
 
+    /// <summary>When a scheduler last reported a lost blob while no volume was at risk.</summary>
+    public DateTimeOffset? BlobLostAt { get; init; }
+
     public PageList Paging { get; init; } = PageList.None;
 
     /// <summary>A one-off check cannot wait, so it takes each fault as lasting, and opens pages without their

@@ -24,6 +24,10 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             _roundBegan = next.At;
             _memory = Remember(last);
         }
+        if (TaskConditions.IsBlobLost(last, next))
+        {
+            _memory = _memory with { BlobLostAt = next.At };
+        }
 
         var isPartitioned = next.AreAllMembersDown && IsExporterPartitioned();
         return new(next, isPartitioned ? _memory with { Leading = null, IsExporterPartitioned = true } : _memory);
@@ -44,6 +48,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             Verdicts = last.Clients.Requests.Verdicts,
             TotalRequests = last.Clients.Requests.Total,
             IsAnyVolumeUnreadable = last.Volumes.Risk.Worst?.Left < 0,
+            BlobLostAt = last.Memory.BlobLostAt,
             Paging = last.Paging,
             Outages = last.Diagnosis.Outages,
             HostsDownSince = HostOutages.Advance(last.Services),

@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
@@ -143,17 +142,13 @@ public sealed class SchedulerCollector(
     private async Task<(Uri, SchedulerReading?)> ReadAsync(SchedulerClient client, CancellationToken ct) =>
         (client.Url, Complete(client, await client.GetStatsAsync(ct)).Value);
 
-    /// <summary>While volumes are at risk, a repair can lack shards that will return. While a blobnode is away,
-    /// its downloads fail like those of corrupt shards.</summary>
     private void CountErrors(IEnumerable<(Uri? Host, SchedulerReading? Reading)> round)
     {
-        var (total, isBlobLost, isUnrecovered) = _errors.Add(
+        var total = _errors.Add(
             [.. from read in round where read.Reading is not null select (read.Host, read.Reading)],
             clock.Now
         );
-        isBlobLost |= isUnrecovered && !state.Analysis.Services.IsBlobnodeAway;
-        isBlobLost &= !state.Analysis.Diagnosis.Holds(ConditionKind.VolumeAtRisk);
-        state.Apply(before => before.Apply(total, isBlobLost));
+        state.Apply(before => before with { Scheduler = before.Scheduler with { Errors = total } });
     }
 
     private void Apply(SchedulerClient client, SchedulerReading reading, bool isForwarded, DateTimeOffset at) =>

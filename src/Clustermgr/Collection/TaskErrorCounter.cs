@@ -17,11 +17,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
     private TaskErrors? _total = start;
 
     /// <param name="round">A reading that a follower has forwarded has no host.</param>
-    /// <returns>The new totals, and which errors about blobs are new since a scheduler's previous reading.</returns>
-    public (TaskErrors Total, bool IsBlobLost, bool IsUnrecovered) Add(
-        List<(Uri? Host, SchedulerReading Reading)> round,
-        DateTimeOffset at
-    )
+    public TaskErrors Add(List<(Uri? Host, SchedulerReading Reading)> round, DateTimeOffset at)
     {
         var (byTask, lostBlobs, isBlobLost) = (_total?.ByTask ?? [], _total?.LostBlobs, false);
         var isUnrecovered = false;
@@ -54,8 +50,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        _total = new(byTask, lostBlobs, tries.FailedShare, at);
-        return (_total, isBlobLost, isUnrecovered);
+        return _total = new(byTask, lostBlobs, tries.FailedShare, at, isBlobLost, isUnrecovered);
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>

@@ -117,7 +117,7 @@ internal sealed record SavedFaults(
                     }
                 ),
             ],
-            snapshot.ToWallClock(snapshot.Scheduler.BlobLostAt),
+            snapshot.ToWallClock(memory.BlobLostAt),
             memory.HostsDownSince.ToImmutableDictionary(host => host.Key, host => snapshot.ToWallClock(host.Value)),
             [.. from member in analysis.Raft.Members where member.IsRetired select member.Record.Address]
         );
@@ -140,10 +140,6 @@ internal sealed record SavedFaults(
                     },
                 ],
                 ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],
-                Scheduler = start.Snapshot.Scheduler with
-                {
-                    BlobLostAt = BlobLostAt > start.Snapshot.At ? start.Snapshot.At : BlobLostAt,
-                },
                 Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt, isRecent),
                 DiskIo = Disks
                     .Where(_ => start.Snapshot.Settings.MeasuresDisks)
@@ -166,6 +162,7 @@ internal sealed record SavedFaults(
                 Requests = new([
                     .. from saved in Requests ?? [] where saved.At <= start.Snapshot.At select saved.ToSample(),
                 ]),
+                BlobLostAt = BlobLostAt > start.Snapshot.At ? start.Snapshot.At : BlobLostAt,
                 MemberFault = MemberFault?.LastSeen <= start.Snapshot.At ? MemberFault : null,
                 Outages = (Outages ?? [])
                     .Where(series => series.DownAt <= start.Snapshot.At && !(series.UpAt > start.Snapshot.At))

@@ -17,7 +17,7 @@ public sealed class TaskErrorCounterTests
 
         var totals = rounds.Split("; ").Select(round => counter.Add([.. round.Split(' ').Select(Read)], Cluster.Start));
 
-        Assert.Equal(total, totals.ToList()[^1].Total.LostBlobs);
+        Assert.Equal(total, totals.ToList()[^1].LostBlobs);
     }
 
     private static (Uri?, SchedulerReading) Read(string reading) =>

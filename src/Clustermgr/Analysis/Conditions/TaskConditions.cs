@@ -25,6 +25,14 @@ internal static class TaskConditions
         "shard_repair",
     ];
 
+    /// <summary>Whether the schedulers have just reported a lost blob. While volumes are at risk, a repair can lack
+    /// shards that will return. While a blobnode is away, its downloads fail like those of corrupt shards.</summary>
+    public static bool IsBlobLost(ClusterAnalysis last, ClusterSnapshot next) =>
+        next.Scheduler.Errors is { } errors
+        && !ReferenceEquals(errors, last.Snapshot.Scheduler.Errors)
+        && (errors.HasNewLostBlob || (errors.HasNewUnrecovered && !last.Services.IsBlobnodeAway))
+        && !last.Diagnosis.Holds(ConditionKind.VolumeAtRisk);
+
     public static IEnumerable<Condition> Find(DiskAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -42,7 +50,7 @@ internal static class TaskConditions
             FindStalled(analysis, ConditionKind.RepairStalled, TaskReading.DiskRepair),
             FindStalled(analysis, ConditionKind.DropStalled, TaskReading.DiskDrop),
             ConditionKind.BlobMayBeLost.Decide(
-                snapshot.At - snapshot.Scheduler.BlobLostAt < LostBlobRetention,
+                snapshot.At - analysis.Raft.Memory.BlobLostAt < LostBlobRetention,
                 () =>
                     [
                         "Within the last day, a repair found too few shards to rebuild a blob.",

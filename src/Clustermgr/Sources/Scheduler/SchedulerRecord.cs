@@ -38,9 +38,6 @@ public sealed record SchedulerRecord
     /// <summary>Null before the first response, and once that of every scheduler is stale.</summary>
     public TaskErrors? Errors { get; init; }
 
-    /// <summary>When a scheduler last reported a lost blob while no volume was at risk.</summary>
-    public DateTimeOffset? BlobLostAt { get; init; }
-
     public Message Describe() =>
         LeaderAnswers switch
         {

@@ -25,20 +25,9 @@ public static class SchedulerUpdates
                     Reading = reading,
                     ReadAt = at,
                     Errors = before.Scheduler.Errors,
-                    BlobLostAt = before.Scheduler.BlobLostAt,
                 },
             }
         ).RefreshConfirmedSwitches().DropStale();
-
-    public static ClusterSnapshot Apply(this ClusterSnapshot before, TaskErrors errors, bool isBlobLost) =>
-        before with
-        {
-            Scheduler = before.Scheduler with
-            {
-                Errors = errors,
-                BlobLostAt = isBlobLost ? errors.ReadAt : before.Scheduler.BlobLostAt,
-            },
-        };
 
     /// <summary>Records a failed round. Earlier values are kept until they are stale.</summary>
     /// <param name="outcome">Null if no scheduler is known.</param>
