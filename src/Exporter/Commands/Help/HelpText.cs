@@ -42,13 +42,17 @@ internal static class HelpText
 
     public static string Generate(Command subcommand, int columns)
     {
-        // Wrap only overlong lines, so that manually aligned lines keep their layout.
-        var lines = subcommand
-            .Text.Split('\n')
-            .SelectMany(line =>
-                line.Length > columns ? TextWidth.Wrap(line, Math.Max(MinTextColumns, columns)) : [line]
+        var paragraphs = subcommand
+            .Text.Split("\n\n")
+            .Select(paragraph =>
+                (IsAligned(paragraph) ? paragraph : paragraph.ReplaceLineEndings(" "))
+                    .Split('\n')
+                    .SelectMany(line =>
+                        line.Length > columns ? TextWidth.Wrap(line, Math.Max(MinTextColumns, columns)) : [line]
+                    )
             );
-        var text = new StringBuilder().AppendJoin('\n', lines).Append('\n');
+        var text = new StringBuilder().AppendJoin("\n\n", paragraphs.Select(lines => string.Join('\n', lines)));
+        text.Append('\n');
         var command =
             subcommand is RootCommand ? "[COMMAND]"
             : subcommand.Commands.Any() ? "COMMAND"
@@ -83,6 +87,9 @@ internal static class HelpText
         }
         return text.ToString();
     }
+
+    /// <summary>Whether a paragraph is aligned in columns by hand, and so keeps its line breaks.</summary>
+    public static bool IsAligned(string paragraph) => paragraph.Contains("   ") || paragraph.Contains("  clustermgr-");
 
     private static void Section(StringBuilder text, string title, ImmutableArray<(string, string)> lines, int columns)
     {

@@ -74,8 +74,7 @@ internal static class ManPage
     {
         foreach (var paragraph in text.Split("\n\n"))
         {
-            // Disable line filling for paragraphs that are manually aligned in columns.
-            var byHand = paragraph.Contains("   ") || paragraph.Contains("  clustermgr-");
+            var byHand = HelpText.IsAligned(paragraph);
             page.Add(byHand ? ".PP\n.nf" : ".PP");
             page.AddRange(paragraph.Split('\n').Select(Escape));
             if (byHand)

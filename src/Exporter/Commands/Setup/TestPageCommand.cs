@@ -10,7 +10,9 @@ internal static class TestPageCommand
 
         It wakes whoever is on call, and resolves by itself after 5 minutes. Run it on the exporter's host, as a user who
         may write to its --storage.path. With --web.enable-lifecycle, it also works from elsewhere.
+
         Exit code: 0 no hop failed, 1 a hop failed, 2 the command line or the file is invalid.
+
         Example: clustermgr-exporter test-page --prometheus=http://localhost:9090
         """;
 
