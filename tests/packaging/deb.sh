@@ -53,7 +53,7 @@ done
 before=$(box find /etc /usr /var/lib -xdev ! -path '/var/lib/dpkg/*' ! -path '/var/lib/systemd/deb-systemd-helper-*' | LC_ALL=C sort)
 
 box dpkg -i /root/in/old.deb >"$work/said" 2>&1 || { cat "$work/said"; fail "it does not install"; }
-grep -q 'write /etc/clustermgr-exporter/exporter.yaml' "$work/said" || { cat "$work/said"; fail "it does not say what to do next"; }
+grep -q 'init HOST:9998 --output=/etc/clustermgr-exporter' "$work/said" || { cat "$work/said"; fail "it does not say what to do next"; }
 box id clustermgr-exporter >/dev/null || fail "no user was made"
 [ "$(box stat -c '%U:%G %a' /etc/clustermgr-exporter)" = 'root:clustermgr-exporter 750' ] || fail "others may read the configuration"
 [ "$(box systemctl is-active clustermgr-exporter || true)" = inactive ] || fail "it runs without a configuration"
