@@ -42,6 +42,9 @@ internal sealed record Cause(
     /// <summary>Whether a single proxy, access service or member fails clients, while the cluster works.</summary>
     public bool IsLocal { get; init; }
 
+    /// <summary>Whether a blobnode, proxy, scheduler or access service may fail to start.</summary>
+    public bool MayLackQuorum { get; init; }
+
     public bool IsRecovery { get; init; }
 
     /// <summary>Whether direct probes detect this cause, independently of the clustermgr members.</summary>

@@ -91,6 +91,7 @@ internal static class Causes
             ImpactText = Messages.WritesMayBeAtRisk,
             Obstacles = [WriteObstacle.NoQuorum, .. Unexplained],
             Never = Messages.NeverRestartServices,
+            MayLackQuorum = true,
             FixedWhen = Messages.FixedMembersAnswer,
         },
         new("member_slow", MemberCauses.FindSlow, [SlowProcess, NoLeader, MemberDown])
@@ -135,6 +136,7 @@ internal static class Causes
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.NoQuorum, WriteObstacle.CutOff, .. Unexplained],
             Never = Messages.NeverRestartServices,
+            MayLackQuorum = true,
             FixedWhen = Messages.FixedQuorum,
         },
         new(

@@ -42,6 +42,8 @@ public sealed record Incident(
     /// <summary>Whether the cluster has mended the fault, and only follow-up work is left.</summary>
     public bool IsOver { get; init; }
 
+    internal bool MayLackQuorum { get; init; }
+
     internal bool IsProbed { get; init; }
 
     internal PageKind? Page { get; init; }

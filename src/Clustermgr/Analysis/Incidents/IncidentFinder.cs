@@ -200,6 +200,7 @@ public static class IncidentFinder
             Fault = fault.What,
             IsRecovery = cause.IsRecovery,
             IsOver = fault.IsOver,
+            MayLackQuorum = cause.MayLackQuorum,
             IsProbed = cause.IsProbed,
             Page = cause.Page,
             IsLocal = cause.IsLocal,

@@ -7,12 +7,9 @@ internal static class QuorumAdvice
 {
     private static readonly RemediationStep WaitForQuorum = RemediationStep.Wait(Messages.WaitForQuorum);
 
-    /// <summary>While an incident forbids starting such a process, inserts a wait before the first step that does.
-    /// </summary>
+    /// <summary>While the quorum may be lost, inserts a wait before the first step that starts a process.</summary>
     public static IEnumerable<Incident> Apply(List<Incident> found) =>
-        found.Exists(incident => incident.Never?.SaysSameAs(Messages.NeverRestartServices) is true)
-            ? found.Select(AddWait)
-            : found;
+        found.Exists(incident => incident.MayLackQuorum) ? found.Select(AddWait) : found;
 
     public static bool IsWait(RemediationStep step) => step == WaitForQuorum;
 
