@@ -34,11 +34,13 @@ public sealed class ClusterAnalysis
 
     public ClusterAnalysis(ClusterSnapshot snapshot, ClusterMemory? memory = null)
     {
-        (Snapshot, Memory, Polled) = (snapshot, memory ?? ClusterMemory.None, this);
+        (Snapshot, Memory, AllMembers) = (snapshot, memory ?? ClusterMemory.None, this);
         _raft = new(() => MemberAnalysis.Analyze(snapshot, Memory));
         _clients = new(() => AnalyzeClients(HostAnalysis.Analyze(Raft)));
         _volumes = new(() => new(Storage));
-        _diagnosis = new(() => new(Volumes, Clients, Whole == this ? null : Whole.Diagnosis));
+        _diagnosis = new(() =>
+            new(Volumes, Clients, AllMembersIfMajority == this ? null : AllMembersIfMajority.Diagnosis)
+        );
         _found = new(() => IncidentFinder.Find(Diagnosis));
         _incidents = new(() =>
             LeadingIncident.AddSecondFault(
@@ -49,13 +51,13 @@ public sealed class ClusterAnalysis
     }
 
     /// <summary>Continues from stages that have run already.</summary>
-    /// <param name="whole">In a sidecar's view of its own member, the analysis of all members.</param>
-    public ClusterAnalysis(ClientAnalysis clients, ClusterAnalysis? whole = null)
+    /// <param name="allMembers">In a sidecar's view of its own member, the analysis of all members.</param>
+    public ClusterAnalysis(ClientAnalysis clients, ClusterAnalysis? allMembers = null)
         : this(clients.Snapshot, clients.Raft.Memory)
     {
         (_raft, _clients) = (new(clients.Raft), new(clients));
-        _paging = whole?._paging ?? _paging;
-        Polled = whole ?? this;
+        _paging = allMembers?._paging ?? _paging;
+        AllMembers = allMembers ?? this;
     }
 
     public ClusterSnapshot Snapshot { get; }
@@ -85,10 +87,11 @@ public sealed class ClusterAnalysis
     public PageList Paging => _paging.Value;
 
     /// <summary>The analysis of all members. Differs from this instance only in a sidecar's one-member view.</summary>
-    public ClusterAnalysis Polled { get; }
+    public ClusterAnalysis AllMembers { get; }
 
-    /// <summary>The same, but only while most members can be reached. Otherwise this instance.</summary>
-    public ClusterAnalysis Whole => Polled == this || Polled.Snapshot.ReachesMajority ? Polled : this;
+    /// <summary>The analysis of all members while most of them can be reached. Otherwise this instance.</summary>
+    public ClusterAnalysis AllMembersIfMajority =>
+        AllMembers == this || AllMembers.Snapshot.ReachesMajority ? AllMembers : this;
 
     /// <summary>The source of the gauges of space, disks and volumes. Among sidecars, that of the leader reports them.
     /// While it cannot, the working sidecar with the lowest node id does.</summary>
@@ -98,17 +101,18 @@ public sealed class ClusterAnalysis
         {
             var working = Snapshot.Sidecars.Where(peer => peer.Report?.NodeId is not null);
             var standsIn =
-                Snapshot.Sidecars.FirstOrDefault(peer => peer.Member == Whole.Raft.Leader?.Name) is { } leader
+                Snapshot.Sidecars.FirstOrDefault(peer => peer.Member == AllMembersIfMajority.Raft.Leader?.Name)
+                    is { } leader
                 && (IsMissing(leader) || leader is { State: SidecarState.Stalled } or { Report: { NodeId: null } })
                 && Snapshot.Members is [{ Up: true, NodeId: var own }]
                 && working.All(peer => peer.Node > own);
-            return standsIn ? Whole.Storage : Storage;
+            return standsIn ? AllMembersIfMajority.Storage : Storage;
         }
     }
 
     /// <summary>The analysis that /metrics exposes. A sidecar exposes only its own member, and the alerting rules
     /// combine all sidecars, because in a network partition each sidecar sees the other side as down.</summary>
-    public ClusterAnalysis Scraped
+    public ClusterAnalysis ForMetrics
     {
         get
         {
@@ -148,7 +152,7 @@ public sealed class ClusterAnalysis
     /// <summary>Whether this sidecar reports on another member, because that member's sidecar does not
     /// answer.</summary>
     public bool StandsInFor(MemberRecord member) =>
-        Polled != this && Snapshot.Sidecars.Any(peer => peer.Member == member.Name && IsMissing(peer));
+        AllMembers != this && Snapshot.Sidecars.Any(peer => peer.Member == member.Name && IsMissing(peer));
 
     /// <summary>If no sidecar has ever answered, their port may be closed, and each still reports for itself.</summary>
     private bool IsMissing(SidecarRecord peer) =>

@@ -145,13 +145,13 @@ internal sealed record ApiListedCluster(
     string Name,
     string[]? MemberNames = null,
     int? MembersUp = null,
-    bool Sidecar = false,
+    [property: JsonPropertyName("sidecar")] bool PollsOneMember = false,
     bool PolledOnce = true
 );
 
 /// <summary>The fields of a cluster that commands use.</summary>
 internal sealed record ApiCluster(
-    bool Sidecar,
+    [property: JsonPropertyName("sidecar")] bool PollsOneMember,
     string Verdict,
     int Pages,
     int Tickets,

@@ -69,7 +69,7 @@ internal sealed class ClusterMetricsEndpoint(ClusterRegistry registry, ExporterM
     {
         var isUp =
             registry.Find(name)?.Publication is { Snapshot.PolledOnce: true } polled
-            && polled.Analysis.Scraped.Raft.MembersUp > 0;
+            && polled.Analysis.ForMetrics.Raft.MembersUp > 0;
         var text = $"""
             # HELP probe_success 1 if at least one member of the cluster answers for itself, 0 if none does.
             # TYPE probe_success gauge

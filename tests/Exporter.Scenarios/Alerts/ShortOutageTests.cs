@@ -23,7 +23,7 @@ public sealed class ShortOutageTests
 
         void AddGaps(TimeSpan at, ClusterAnalysis analysis)
         {
-            var exposed = analysis.Scraped.Snapshot;
+            var exposed = analysis.ForMetrics.Snapshot;
             if (at.TotalSeconds >= start && (exposed.Disks.Disks.IsEmpty || exposed.Switches[0].Reading is null))
             {
                 gaps.Add($"{at.TotalSeconds}: {exposed.Disks.Disks.Length} disks, {exposed.Switches[0].State}");

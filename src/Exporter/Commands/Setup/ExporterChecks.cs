@@ -112,7 +112,7 @@ internal static class ExporterChecks
         return watched.FirstOrDefault(cluster => cluster.Name == own.Cluster) switch
         {
             null => isSharded ? null : $"it does not watch {own.Cluster}",
-            { PolledOnce: false } or { Sidecar: true, MembersUp: > 0 } => null,
+            { PolledOnce: false } or { PollsOneMember: true, MembersUp: > 0 } => null,
             { MembersUp: { } reached, MemberNames: { } names } when reached < up =>
                 $"it reads only {reached} of {up} members of {own.Cluster}, and polls {Check.List(names)}",
             _ => null,

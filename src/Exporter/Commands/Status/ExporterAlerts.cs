@@ -45,7 +45,7 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
 
     /// <summary>Null for a sidecar that polls only its own member.</summary>
     public WatchedCluster? FindReport(string cluster) =>
-        Clusters.GetValueOrDefault(cluster) is { Facts.Sidecar: false, Report: { } report } page
+        Clusters.GetValueOrDefault(cluster) is { Facts.PollsOneMember: false, Report: { } report } page
             ? new(page, report, this)
             : null;
 

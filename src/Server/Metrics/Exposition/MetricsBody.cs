@@ -11,7 +11,7 @@ internal sealed class MetricsBody(ImmutableArray<ClusterStatus> clusters, Export
     public void WriteTo(Stream target, MetricsFormat format)
     {
         var lines = new LineWriter();
-        var scraped = clusters.Select(cluster => cluster with { Analysis = cluster.Analysis.Scraped }).ToList();
+        var scraped = clusters.Select(cluster => cluster with { Analysis = cluster.Analysis.ForMetrics }).ToList();
         foreach (var family in Catalogue.Cluster)
         {
             Write(family, cluster => cluster.Analysis);

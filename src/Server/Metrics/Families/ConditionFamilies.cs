@@ -40,7 +40,7 @@ internal static class ConditionFamilies
             ),
             (lines, scraped) =>
             {
-                var analysis = scraped.Whole;
+                var analysis = scraped.AllMembersIfMajority;
                 foreach (var condition in analysis.Diagnosis.Holding.Where(condition => !condition.Sentences.IsEmpty))
                 {
                     lines.Add(
@@ -77,13 +77,14 @@ internal static class ConditionFamilies
                 + "(degraded). Absent once the condition has cleared.",
             analysis =>
                 analysis
-                    .Whole.Diagnosis.Holding.Concat(
-                        analysis.Whole.Diagnosis.NoLongerKnown.Select(past => past.Condition)
+                    .AllMembersIfMajority.Diagnosis.Holding.Concat(
+                        analysis.AllMembersIfMajority.Diagnosis.NoLongerKnown.Select(past => past.Condition)
                     )
                     .Where(condition => !condition.Sentences.IsEmpty)
                     .GroupBy(
                         condition => condition.Kind,
-                        condition => analysis.Whole.FindIncident(condition)?.Impact ?? Impact.LessRedundancy
+                        condition =>
+                            analysis.AllMembersIfMajority.FindIncident(condition)?.Impact ?? Impact.LessRedundancy
                     ),
             (lines, impacts) => lines.Add(ToNumber(impacts.Min()), impacts.Key.Name)
         ),
@@ -93,7 +94,7 @@ internal static class ConditionFamilies
             "Each current incident. The value is its impact, from 1 (none) to 6 (the worst).",
             "The label `harm` names the impact. 6: data is at risk, 5: no client can write or read, 4: some clients "
                 + "cannot, 3: clients are at risk, 2: degraded, 1: no client impact. Absent while nothing is wrong.",
-            analysis => analysis.Snapshot.PolledOnce ? analysis.Whole.Incidents : [],
+            analysis => analysis.Snapshot.PolledOnce ? analysis.AllMembersIfMajority.Incidents : [],
             (lines, incident) =>
                 lines.Add(
                     ToNumber(incident.Impact),

@@ -23,7 +23,7 @@ internal static class MemberFamilies
             "Use this series when clustermgr_up is missing because the member's sidecar is down. Absent while the "
                 + "member's own sidecar answers, and if the exporter is not a sidecar.",
             analysis =>
-                analysis.Polled.Snapshot.Members.Where(member =>
+                analysis.AllMembers.Snapshot.Members.Where(member =>
                     member.Outcome is not null && analysis.StandsInFor(member)
                 ),
             (lines, member) => lines.Add(member.Up, member.Name)

@@ -49,7 +49,7 @@ internal static class QuorumFamilies
             "A voter counts as failed if it is unresponsive or partitioned. A negative value means that the quorum is "
                 + "lost, or that this sidecar is partitioned. Absent until a leader has listed the voters, and while "
                 + "no member answers.",
-            analysis => analysis.Polled.Raft.QuorumMargin
+            analysis => analysis.AllMembers.Raft.QuorumMargin
         ),
         PerCluster(
             "clustermgr_cluster_leaders",
@@ -90,9 +90,9 @@ internal static class QuorumFamilies
                 + "is inferred from the health of members and proxies. Absent while the exporter cannot tell, for "
                 + "example in a sidecar that has lost its network.",
             analysis =>
-                !SeesClients(analysis.Polled.Snapshot)
+                !SeesClients(analysis.AllMembers.Snapshot)
                     ? default
-                    : analysis.Polled.Clients.Shown.Writes?.Answer switch
+                    : analysis.AllMembers.Clients.Shown.Writes?.Answer switch
                     {
                         null => default(double?),
                         ClientCan.Yes => 1,
@@ -138,7 +138,7 @@ internal static class QuorumFamilies
             "Absent while the member's own sidecar answers, and if the exporter is not a sidecar.",
             analysis =>
                 analysis
-                    .Whole.Snapshot.Members.Zip(analysis.Whole.Raft.SafeToRestart)
+                    .AllMembersIfMajority.Snapshot.Members.Zip(analysis.AllMembersIfMajority.Raft.SafeToRestart)
                     .Where(member => analysis.StandsInFor(member.First)),
             (lines, member) => lines.Add(member.Second, member.First.Name)
         ),

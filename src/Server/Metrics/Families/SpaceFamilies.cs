@@ -169,8 +169,9 @@ internal static class SpaceFamilies
             "node_type idc",
             help,
             $"From clustermgr_disks and the exporter's checks of blobnodes. Every sidecar has this series. {Absent}",
-            analysis => DiskFacts.Idcs(analysis.Whole.Storage.LeaderStat),
-            (lines, analysis, row) => lines.Add(count(analysis.Whole.Storage)(row.Type, row.Idc), row.Type, row.Idc.Idc)
+            analysis => DiskFacts.Idcs(analysis.AllMembersIfMajority.Storage.LeaderStat),
+            (lines, analysis, row) =>
+                lines.Add(count(analysis.AllMembersIfMajority.Storage)(row.Type, row.Idc), row.Type, row.Idc.Idc)
         );
 
     private static IEnumerable<(string Type, IdcReading Idc)> GetIdcs(ClusterAnalysis analysis) =>

@@ -28,7 +28,7 @@ internal static class VolumeScanFamilies
                 + "the exporter has read the mode. If the exporter cannot list the units, it uses the last volume "
                 + "scan. Absent if neither source is available.",
             analysis =>
-                GetDegraded(analysis.Whole)
+                GetDegraded(analysis.AllMembersIfMajority)
                     .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
                     .OrderBy(volumes => volumes.Key),
             (lines, volumes) =>
@@ -42,7 +42,7 @@ internal static class VolumeScanFamilies
                 + "exporter estimates the worst case instead, and `kind` is `bound`. Absent while no volume has lost "
                 + "a unit, and while the state of the volumes is unknown.",
             analysis =>
-                analysis.Whole.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
+                analysis.AllMembersIfMajority.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
                     ? [worst]
                     : Array.Empty<VolumeLoss>(),
             (lines, worst) => lines.Add(worst.Left, worst.IsWorstCase ? "bound" : "exact")
@@ -53,7 +53,7 @@ internal static class VolumeScanFamilies
             "Computed for the code mode with the least redundancy. Absent while any volume has lost a unit, and while "
                 + "the state of the volumes is unknown.",
             analysis =>
-                analysis.Whole.Volumes.Risk is { UnknownReason: null, Worst: null }
+                analysis.AllMembersIfMajority.Volumes.Risk is { UnknownReason: null, Worst: null }
                 && analysis.Snapshot.CodeModes.AreAllKnown
                     ? analysis.Snapshot.CodeModes.All.Min(mode => mode?.SurvivesLosses)
                     : null

@@ -26,7 +26,9 @@ internal class ClusterSummary(ClusterStatus status, int maxFindings, string runb
 
     public string Name => Analysis.Snapshot.Cluster;
     public bool PolledOnce => Analysis.Snapshot.PolledOnce;
-    public bool Sidecar => Analysis.Snapshot.Settings.Role is LoneSidecar;
+
+    [JsonPropertyName("sidecar")]
+    public bool PollsOneMember => Analysis.Snapshot.Settings.Role is LoneSidecar;
 
     /// <summary>The name of the sidecar's own member; null if the exporter is not a sidecar.</summary>
     public string? Beside => Analysis.Snapshot.OwnMember;
