@@ -1,6 +1,7 @@
 # Receivers that use clustermgr.tmpl. Copy `templates` into your Alertmanager's configuration, and the entries that you
 # need under clustermgr-pages or clustermgr-tickets of alertmanager.example.yaml. Replace each REPLACE.
 # `clustermgr-exporter alerting template` prints the template.
+# In Slack, e-mail, Telegram and WeChat, each update of a group is a new message.
 templates: [clustermgr.tmpl]
 
 receivers:
@@ -13,7 +14,8 @@ receivers:
         fallback: '{{ template "clustermgr.title" . }}'
         text: '{{ template "clustermgr.body" . }}'
         mrkdwn_in: [pretext] # the text is plain
-    # PagerDuty appends later notifications of a group to the log of its open incident.
+    # PagerDuty appends later notifications of a group to the log of its open incident. The title stays, and nobody is
+    # paged.
     pagerduty_configs:
       - url: https://events.pagerduty.com/v2/enqueue
         routing_key: REPLACE
@@ -23,7 +25,7 @@ receivers:
       - api_url: https://api.opsgenie.com/
         api_key: REPLACE
         update_alerts: true # otherwise the title of an open alert never changes
-        message: '{{ template "clustermgr.title" . }}'
+        message: '{{ template "clustermgr.title" . }}' # at most 130 characters
         description: '{{ template "clustermgr.body" . }}'
     email_configs:
       - to: storage@example.com

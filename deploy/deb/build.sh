@@ -43,6 +43,7 @@ put alerts/clustermgr.rules.yaml usr/share/doc/clustermgr-exporter/examples/clus
 # A site of 1.12.0 may load the rules under this name, and Prometheus starts without a warning if a rules file is missing.
 ln -s clustermgr.rules.yaml "$root/usr/share/doc/clustermgr-exporter/examples/clustermgr-compact.rules.yaml"
 put alerts/alertmanager.example.yaml usr/share/doc/clustermgr-exporter/examples/alertmanager.yaml
+put alerts/extra.rules.example.yaml usr/share/doc/clustermgr-exporter/examples/extra.rules.yaml
 put alerts/receivers.example.yaml usr/share/doc/clustermgr-exporter/examples/receivers.yaml
 put alerts/clustermgr.tmpl usr/share/doc/clustermgr-exporter/examples/clustermgr.tmpl
 put deploy/deb/copyright usr/share/doc/clustermgr-exporter/copyright

@@ -115,12 +115,12 @@ public sealed class AlertingDocumentTests
         return Markdown.Blocks(section.Lines).Single(block => block.Language == "yaml").Text;
     }
 
-    /// <summary>Writes the document's example rule, after applying the change, and its promtool test to a temporary
+    /// <summary>Writes the example rules, after applying the change, and its promtool test to a temporary
     /// directory.</summary>
     private static TempFolder Example(Func<string, string> change)
     {
         var folder = new TempFolder();
-        folder.Write("my.rules.yaml", change(ReadRule("A rule of your own")));
+        folder.Write("my.rules.yaml", change(AlertFiles.Text("alerts/extra.rules.example.yaml")));
         folder.Write("my.test.yaml", Expected);
         return folder;
     }

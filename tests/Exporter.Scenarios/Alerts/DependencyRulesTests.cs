@@ -1,6 +1,6 @@
 namespace ClustermgrExporter.Scenarios.Alerts;
 
-/// <summary>The manual's example rules for blobnodes, Kafka and the members' file systems.</summary>
+/// <summary>The example rules for blobnodes, Kafka and the members' file systems.</summary>
 public sealed class DependencyRulesTests
 {
     [Theory]
@@ -17,7 +17,7 @@ public sealed class DependencyRulesTests
             ["""node_filesystem_size_bytes{mountpoint="/var/lib/clustermgr"}"""] = "100",
         };
 
-        Assert.Equal(alerts, Evaluate("blobstore-dependencies", series));
+        Assert.Equal(alerts, Evaluate(series));
     }
 
     [Theory]
@@ -33,16 +33,13 @@ public sealed class DependencyRulesTests
             );
         series["""go_goroutines{cluster="b",instance="large",role="blobnode"}"""] = "5000";
 
-        Assert.Equal(alerts, Evaluate("blobstore-blobnodes", series));
+        Assert.Equal(alerts, Evaluate(series));
     }
 
-    /// <summary>The alerts that a group raises if the series stay the same for half an hour.</summary>
-    private static string Evaluate(string group, Dictionary<string, string> series)
+    /// <summary>The alerts that the rules raise if the series stay the same for half an hour.</summary>
+    private static string Evaluate(Dictionary<string, string> series)
     {
-        var text = AlertFiles
-            .Text("docs/alerting-reference.md")
-            .Split(["```yml\n", "```"], StringSplitOptions.None)
-            .Single(block => block.Contains($"name: {group}", StringComparison.Ordinal));
+        var text = AlertFiles.Text("alerts/extra.rules.example.yaml");
         var input = new InputSeries(TimeSpan.FromMinutes(1));
         for (var minute = 0; minute <= 30; minute++)
         {

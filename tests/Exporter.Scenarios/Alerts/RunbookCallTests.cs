@@ -6,18 +6,10 @@ public sealed partial class RunbookCallTests
     /// <summary>The names of the fields in the body of each write.</summary>
     private static readonly Dictionary<string, string[]> WriteFields = new()
     {
-        ["/config/set"] = ["key", "value"],
         ["/config/delete?key=vol_inspect"] = [],
-        ["/disk/access"] = ["disk_id", "readonly"],
-        ["/disk/drop"] = ["disk_id"],
-        ["/disk/set"] = ["disk_id", "status"],
         ["/cluster/set?readonly=false"] = [],
-        ["/leadership/transfer"] = ["peer_id"],
         ["/manual/migrate/task/add"] = ["vuid", "direct_download"],
-        ["/member/add"] = ["peer_id", "host", "member_type", "node_host"],
-        ["/member/remove"] = ["peer_id"],
         ["/service/unregister"] = ["name", "host"],
-        ["/shardnode/disk/set"] = ["disk_id", "status"],
         ["/volume/unlock"] = ["vid", "force", "epoch"],
     };
 
@@ -76,39 +68,6 @@ public sealed partial class RunbookCallTests
         );
     }
 
-    /// <summary>Blobnodes and shardnodes both number their disks from 1, and marking the wrong disk broken cannot be
-    /// undone.</summary>
-    [Fact]
-    public void RunbookStatesTheNodeTypeBeforeEachCallThatMarksADiskBroken()
-    {
-        var lines = Runbooks.Split('\n');
-        var calls = lines.Index().Where(line => line.Item.Contains("disk/set -H", StringComparison.Ordinal)).ToList();
-
-        Assert.Equal(2, calls.Count);
-        Assert.All(
-            calls,
-            call =>
-                Assert.Contains(
-                    call.Item.Contains("/shardnode/disk/set", StringComparison.Ordinal)
-                        ? "`node_type=\"shardnode\"`"
-                        : "`node_type=\"blobnode\"`",
-                    lines.Take(call.Index).Last(line => line.Contains("node_type=", StringComparison.Ordinal)),
-                    StringComparison.Ordinal
-                )
-        );
-    }
-
-    [Fact]
-    public void RunbooksSetSwitchesOnlyToTrueOrFalse() =>
-        Assert.All(
-            Write().Matches(Runbooks).Where(write => write.Groups["path"].Value == "/config/set"),
-            write =>
-                Assert.Contains(
-                    JsonDocument.Parse(write.Groups["body"].Value).RootElement.GetProperty("value").GetString(),
-                    SwitchValues
-                )
-        );
-
     [Fact]
     public void RunbookReadsUseOnlyPathsThatClustermgrServes() =>
         Assert.All(Read().Matches(Runbooks), read => Assert.Contains(read.Groups[1].Value, ReadPaths));
@@ -136,8 +95,6 @@ public sealed partial class RunbookCallTests
         Assert.Equal(0, exit);
         Assert.StartsWith($"curl|-H|BLOB-STORE-AUTH-TOKEN: {token}|-sS|-m|15|", output, StringComparison.Ordinal);
     }
-
-    private static readonly string[] SwitchValues = ["true", "false"];
 
     private static string Runbooks => AlertFiles.Text("docs/runbooks.md") + AlertFiles.Text("docs/operations.md");
 

@@ -45,7 +45,6 @@ public sealed partial class RunbookTests
             var write = Write().Match(text);
             Assert.True(
                 !write.Success
-                    || entry.Title == "Calls against clustermgr"
                     || text.IndexOf("Before you act, ", StringComparison.Ordinal) is >= 0 and var before
                         && before < write.Index,
                 $"{entry.Title} does not say first what must be true"

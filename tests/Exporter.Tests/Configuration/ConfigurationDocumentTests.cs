@@ -14,11 +14,11 @@ public sealed class ConfigurationDocumentTests
     [Fact]
     public void DocumentedFlagTableMatchesTheServeFlags()
     {
-        var table = new StringBuilder("| flag | variable | description |\n|---|---|---|\n");
+        var table = new StringBuilder("| flag | description |\n|---|---|\n");
         foreach (var option in new ServeFlags().All.Where(option => !option.Hidden))
         {
             var name = option.HelpName is { } value ? $"{option.Name}={value}" : option.Name;
-            table.Append($"| `{name}` | `{EnvironmentNames.GetName(option.Name)}` | {option.Description} |\n");
+            table.Append($"| `{name}` | {option.Description!.Split(" Example: ")[0]} |\n");
         }
         GoldenFile.AssertMatches(
             Path,

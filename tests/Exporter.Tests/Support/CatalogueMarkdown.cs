@@ -7,6 +7,11 @@ internal static class CatalogueMarkdown
     private static readonly string[] SharedNotes =
     [
         "Absent while no member answers as leader.",
+        "Absent until a leader answers that has counted the disks.",
+        "Absent without a recent disk list.",
+        "Absent without a recent volume scan (volume_scan_interval).",
+        "Absent without a recent answer from a scheduler.",
+        "Absent once the disk is repaired or dropped.",
         "Absent before the member's first answer, and when its last answer is stale.",
     ];
 
@@ -30,8 +35,6 @@ internal static class CatalogueMarkdown
             # Metrics
 
             ## How to read the reference
-
-            The tables below list every series of `/metrics`.
 
             **An unknown value is absent, never 0.** When a poll fails, `clustermgr_up` becomes 0, and the member's
             other series keep their last value. After `stale_after` failed polls in a row (default: 3), that value is
@@ -71,9 +74,9 @@ internal static class CatalogueMarkdown
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`
             header. A series whose name ends in `_info` is a gauge that always has the value 1.
 
-            Each faulty disk adds up to ten samples to a [cluster's usual count](limits.md#capacities). The lists of
-            disks and hosts are limited, so a cluster stays below 10,000 samples. In `sample_limit`, allow 10,000 per
-            cluster. A cluster without shardnodes has no series with `node_type="shardnode"`.
+            Each faulty disk adds up to ten samples to a [cluster's usual count](limits.md#capacities). In
+            `sample_limit`, allow 10,000 per cluster, the most that it can have.
+            A cluster without shardnodes has no series with `node_type="shardnode"`.
 
             ## Of each cluster
 
@@ -86,7 +89,10 @@ internal static class CatalogueMarkdown
         {
             WriteSection(to, $"### {section.Key}", section);
         }
-        WriteSection(to, "## Of the exporter", exporterSeries);
+        var ofRuntime = exporterSeries.ToLookup(family => family.Name.Split('_')[0] is "process" or "dotnet");
+        WriteSection(to, "## Of the exporter", ofRuntime[false]);
+        var names = string.Join(", ", ofRuntime[true].Select(family => $"`{family.Name}`"));
+        to.Write($"\nThe process has the usual series: {names}.\n");
     }
 
     private static void WriteSection(TextWriter to, string heading, IEnumerable<Family> families)
@@ -97,7 +103,7 @@ internal static class CatalogueMarkdown
         {
             if (table.Key is { } note)
             {
-                to.Write($"\nThe following series are {char.ToLowerInvariant(note[0])}{note[1..]}\n");
+                to.Write($"\nThe following series are {char.ToLowerInvariant(note[0])}{MarkCode(note[1..])}\n");
             }
             WriteTable(to, table, table.Key);
         }
@@ -109,9 +115,8 @@ internal static class CatalogueMarkdown
         foreach (var family in families)
         {
             var notes = string.Join(' ', family.Notes.Split(sharedNote, StringSplitOptions.TrimEntries)).Trim();
-            var unit = family.Unit == "" ? "" : $", {family.Unit}";
             to.Write(
-                $"| {family.Name} | {family.TypeName}{unit} | {string.Join(", ", family.Labels)} | "
+                $"| {family.Name} | {family.TypeName} | {string.Join(", ", family.Labels)} | "
                     + $"{Cell(family.Help)} | {MarkCode(Cell(notes))} |\n"
             );
         }

@@ -15,7 +15,7 @@ internal enum Sighting
     Gone,
 }
 
-/// <summary>The transition function of an open page. docs/architecture.md has it as a table.</summary>
+/// <summary>The transition function of an open page. docs/alerting.md describes the states.</summary>
 internal static class PageTransition
 {
     /// <param name="isOverruled">Whether another sidecar votes 0 on the page now.</param>
