@@ -49,6 +49,8 @@ public sealed class StatusScenarioTests
             Evaluated = new([], "") { PagesWithoutFor = rules.PagesWithoutFor },
         }
             .Alerts.Select(page => page.Name)
+            // A one-off check measures no latency, and does not know that a repair has only just begun.
+            .Where(alert => (name, alert) is not (("disk-slow", "DiskSlow") or ("repair-stalled", "DiskBroken")))
             .ToList();
         var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), config));
         running.Stop();
