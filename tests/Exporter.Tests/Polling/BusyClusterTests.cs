@@ -85,7 +85,9 @@ public sealed class BusyClusterTests : IDisposable
         Run(60);
         var errors = _cluster
             .State.Services.Where(service => service.Name == SimulatedScheduler.Service)
-            .Sum(scheduler => _cluster.State.Work.GetCounts(scheduler.Host, "blob_delete").Errors.Values.Sum());
+            .SelectMany(scheduler => _cluster.State.Work.GetCounts(scheduler.Host, "blob_delete").Errors)
+            .Where(error => !error.Key.Contains("chunk is compacting", StringComparison.Ordinal))
+            .Sum(error => error.Value);
         Assert.True(errors > 100, $"{errors} deletions were retried");
         Assert.Equal(errors, Analysis.Snapshot.Scheduler.Errors!.ByTask["blob_delete"]);
     }

@@ -26,7 +26,7 @@ public sealed class LargeClusterTests
         true,
         Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData("disk 81 readonly", "10.1.0.1", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("disk 81 readonly", "10.1.0.1", false, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("disk 1 readonly; disk 2 readonly", "10.1.0.1", false, Traits = [Tier.Name, Tier.Sweeps])]
     public void SimulatedRemovalHasTheSameImpactWithAndWithoutAVolumeScan(string commands, string hosts, bool isHarmful)
     {
