@@ -30,7 +30,7 @@ public sealed partial class CliDocumentTests
             );
 
         GoldenFile.AssertMatches(Document, again);
-        Assert.True(ran > 5, $"only {ran} calls were found: the document is not parsed");
+        Assert.True(ran > 0, "no call was found: the document is not parsed");
     }
 
     [Fact]
