@@ -62,7 +62,7 @@ internal sealed class MemberDiscovery(ResolveMembers resolve, Func<Task> onChang
             [
                 .. sources.Where(source => IsNew(source, config)).Select(source => LookUp(source, config.DnsServers)),
             ];
-            _running ??= new PollScheduler(time, log).RunAsync(Interval, Interval, _ => RefreshAsync(), _stop.Token);
+            _running ??= new PollScheduler(time, log).RunAsync(Interval, Interval, [_ => RefreshAsync()], _stop.Token);
         }
         await WaitAsync(first);
         return ExpandKnown(config);

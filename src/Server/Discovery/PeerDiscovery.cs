@@ -55,11 +55,11 @@ internal sealed class PeerDiscovery(
             _found = file?.Load(own);
             var scheduler = new PollScheduler(time, log);
             _running = Task.WhenAll(
-                scheduler.RunAsync(FirstInterval, FirstInterval, PollAsync, _stop.Token),
+                scheduler.RunAsync(FirstInterval, FirstInterval, [PollAsync], _stop.Token),
                 scheduler.RunAsync(
                     SidecarRecord.QueryInterval,
                     SidecarRecord.QueryInterval / 2,
-                    ReadVotesAsync,
+                    [ReadVotesAsync],
                     _stop.Token
                 )
             );

@@ -24,8 +24,8 @@ internal sealed class CanaryPoller(
     private async Task RunAsync(Canary canary, PollPhase phase, CancellationToken ct)
     {
         await Task.WhenAll(
-            scheduler.RunAsync(config.Interval, phase.Offset, canary.TryAsync, ct, phase.Since),
-            scheduler.RunAsync(config.Interval / 5, phase.Offset, canary.ProbeAsync, ct, phase.Since)
+            scheduler.RunAsync(config.Interval, phase.Offset, [canary.TryAsync], ct, phase.Since),
+            scheduler.RunAsync(config.Interval / 5, phase.Offset, [canary.ProbeAsync], ct, phase.Since)
         );
         await canary.CleanUpAsync();
     }

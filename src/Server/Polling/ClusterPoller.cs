@@ -4,8 +4,8 @@ using Clustermgr.Sources.Sidecars;
 
 namespace ClustermgrExporter.Polling;
 
-/// <summary>Schedules the polls of one cluster. Each member's /stat and each other data source has its own loop, so a
-/// slow request never delays another loop.</summary>
+/// <summary>Schedules the polls of one cluster. Each member's /stat and each other data source is a separate job, so a
+/// slow request never delays another.</summary>
 internal sealed class ClusterPoller(
     ClusterConfig cluster,
     ExporterConfig config,
@@ -37,18 +37,13 @@ internal sealed class ClusterPoller(
     public Task RunAsync(PollPhase phase, CancellationToken ct)
     {
         var firstResponses = new TaskCompletionSource();
-        var loops = Enumerable
-            .Range(0, cluster.Members.Length)
-            .Select(member =>
-                scheduler.RunAsync(
-                    config.PollInterval,
-                    phase.Offset,
-                    stop => CollectStatAsync(member, firstResponses, stop),
-                    ct,
-                    phase.Since
-                )
-            );
-        return Task.WhenAll([.. loops, ReadAfterFirstResponsesAsync(firstResponses.Task, phase, ct)]);
+        var polls = cluster.Members.Select<MemberConfig, Func<CancellationToken, Task>>(
+            (_, member) => stop => CollectStatAsync(member, firstResponses, stop)
+        );
+        return Task.WhenAll(
+            scheduler.RunAsync(config.PollInterval, phase.Offset, [.. polls], ct, phase.Since),
+            ReadAfterFirstResponsesAsync(firstResponses.Task, phase, ct)
+        );
     }
 
     private async Task CollectStatAsync(int member, TaskCompletionSource firstResponses, CancellationToken ct)
@@ -74,16 +69,21 @@ internal sealed class ClusterPoller(
         }
         // Start these reads after the /stat polls, whose responses determine what to read and from which member.
         var begin = phase.GetTickFrom(time.GetElapsedTime(phase.Since));
-        await Task.WhenAll(new ReadSchedule(collector, config).GetRepeatedReads().Select(RepeatAsync));
+        await Task.WhenAll(
+            from read in new ReadSchedule(collector, config).GetRepeatedReads()
+            let tick = read.Interval < config.PollInterval ? read.Interval : config.PollInterval
+            group CreateJob(read, tick) by (Tick: tick, read.Delay) into jobs
+            select scheduler.RunAsync(jobs.Key.Tick, begin + jobs.Key.Delay, [.. jobs], ct, phase.Since)
+        );
 
-        Task RepeatAsync(RepeatedRead read)
-        {
-            var tick = read.Interval < config.PollInterval ? read.Interval : config.PollInterval;
-            // All clusters do their first read at startup. Shorten the first wait by the cluster's phase, so that later
-            // reads are spread over the read interval.
-            var first = read.Interval * (1 - (phase.Offset / config.PollInterval));
-            var due = new ScheduledRead(read, first, tick / 2, time);
-            return scheduler.RunAsync(tick, begin + read.Delay, due.TickAsync, ct, phase.Since);
-        }
+        // All clusters do their first read at startup. Shorten the first wait by the cluster's phase, so that later
+        // reads are spread over the read interval.
+        Func<CancellationToken, Task> CreateJob(RepeatedRead read, TimeSpan tick) =>
+            new ScheduledRead(
+                read,
+                read.Interval * (1 - (phase.Offset / config.PollInterval)),
+                tick / 2,
+                time
+            ).TickAsync;
     }
 }

@@ -39,7 +39,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private bool IsQuorumInDoubt =>
         Analysis is { Snapshot.LinearizableReadUp: false } or { Raft.ReportedLeader: 0 } or { Raft.QuorumMargin: < 0 };
 
-    /// <summary>The exporter's periodic reads, in startup order. Each runs in its own loop.</summary>
+    /// <summary>The exporter's periodic reads, in startup order. None waits for another.</summary>
     public IEnumerable<RepeatedRead> GetRepeatedReads()
     {
         yield return new(
