@@ -6,7 +6,9 @@ internal static class CatalogueMarkdown
     /// <summary>Notes that many families share. Each stands once above the table of those families.</summary>
     private static readonly string[] SharedNotes =
     [
+        "Absent while no member answers as leader. Absent for the leader, whose value is unreliable.",
         "Absent while no member answers as leader.",
+        "Absent until a leader has listed the voters. A sidecar has this series only while its own member is the leader.",
         "Absent until a leader answers that has counted the disks.",
         "Absent without a recent disk list.",
         "Absent without a recent volume scan (volume_scan_interval).",
@@ -73,6 +75,7 @@ internal static class CatalogueMarkdown
             The exporter writes integers exactly, but Prometheus rounds those above 2^53. Timestamps are Unix seconds.
             `/metrics` answers in the Prometheus text format 0.0.4 or in OpenMetrics 1.0.0, depending on the `Accept`
             header. A series whose name ends in `_info` is a gauge that always has the value 1.
+            A series that describes a fault is absent while there is none.
 
             Each faulty disk adds up to ten samples to a [cluster's usual count](limits.md#capacities). In
             `sample_limit`, allow 10,000 per cluster, the most that it can have.

@@ -82,7 +82,10 @@ public sealed class DocumentPageTests
         var page = await site.TextAsync("/runbooks?cluster=prod-z0");
         Assert.Contains("clustermgr-exporter status --cluster=prod-z0", page);
         Assert.Contains("http://10.0.0.1:9998/stat", page);
-        Assert.Contains("http://10.0.0.1:9998/member/remove", await site.TextAsync("/operations.md?cluster=prod-z0"));
+        Assert.Contains(
+            "http://10.0.0.1:9998/service/unregister",
+            await site.TextAsync("/operations.md?cluster=prod-z0")
+        );
         Assert.Contains("<a href=\"./?cluster=prod-z0\">prod-z0</a>", page);
         Assert.DoesNotMatch(@"<pre[^>]*>[^<]*\bNAME\b", page);
         Assert.Contains("<code>NAME</code> (the cluster)", page); // the explanation of the placeholder stays
@@ -106,8 +109,8 @@ public sealed class DocumentPageTests
 
     /// <summary>Commands need the leader's address, not its configured name.</summary>
     [Theory]
-    [InlineData("http://a:7777", "http://a:7777/member/remove", "Its leader was a:7777")]
-    [InlineData("https://a:7777", "https://a:7777/member/remove", "Its leader was a:7777")]
+    [InlineData("http://a:7777", "http://a:7777/disk/list", "Its leader was a:7777")]
+    [InlineData("https://a:7777", "https://a:7777/disk/list", "Its leader was a:7777")]
     public async Task RunbookCommandsUseTheLeadersAddressAndNotItsName(string url, string command, string said)
     {
         var polled = new PollingFixture
@@ -130,7 +133,7 @@ public sealed class DocumentPageTests
         };
         await using var site = await StatusSite.StartAsync(polled);
         Assert.Contains("<b>first:1</b>", await site.TextAsync("/"));
-        var page = await site.TextAsync("/operations.md?cluster=prod");
+        var page = await site.TextAsync("/runbooks.md?cluster=prod");
         Assert.Contains(command, page);
         Assert.Contains(said, page);
     }

@@ -37,8 +37,7 @@ internal static class AccessFamilies
             "Each access service that is faulty or cannot be fully measured, at most 64.",
             "`state` is `failing` (its requests fail), `down`, `unmeasured` (not read yet), load_balancer (several "
                 + "processes answer at this address), `unusable` (its request counters are incomplete), `shared` (it "
-                + "also serves other clusters) or other_cluster (it does not serve this cluster). Absent for healthy "
-                + "access services.",
+                + "also serves other clusters) or other_cluster (it does not serve this cluster).",
             analysis =>
                 analysis
                     .Snapshot.Access.All.Select(access =>

@@ -35,7 +35,7 @@ internal static class ConditionFamilies
                 "clustermgr_condition_info",
                 $"cluster {Labels} title text",
                 "Description of each active condition.",
-                "Absent while the exporter sees no symptom. If the condition can no longer be checked, the series "
+                "If the condition can no longer be checked, the series "
                     + "stays, and its text says when the condition was last seen."
             ),
             (lines, scraped) =>
@@ -74,7 +74,7 @@ internal static class ConditionFamilies
             "condition",
             "Impact of the incident that the condition belongs to, from 1 (none) to 6 (data is at risk).",
             "See clustermgr_incident for what 1 to 6 mean. A condition without an incident has the value 2 "
-                + "(degraded). Absent once the condition has cleared.",
+                + "(degraded).",
             analysis =>
                 analysis
                     .AllMembersIfMajority.Diagnosis.Holding.Concat(
@@ -93,7 +93,7 @@ internal static class ConditionFamilies
             "cause harm title",
             "Each current incident. The value is its impact, from 1 (none) to 6 (the worst).",
             "The label `harm` names the impact. 6: data is at risk, 5: no client can write or read, 4: some clients "
-                + "cannot, 3: clients are at risk, 2: degraded, 1: no client impact. Absent while nothing is wrong.",
+                + "cannot, 3: clients are at risk, 2: degraded, 1: no client impact.",
             analysis => analysis.Snapshot.PolledOnce ? analysis.AllMembersIfMajority.Incidents : [],
             (lines, incident) =>
                 lines.Add(

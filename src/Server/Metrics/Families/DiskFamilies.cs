@@ -84,7 +84,7 @@ internal static class DiskFamilies
             "clustermgr_disk_health_info",
             "disk_id host path idc state",
             "Each faulty disk that clustermgr still lists as normal, at most 500 per cluster.",
-            "/stat and /metrics of each blobnode. Absent if no such disk exists.",
+            "/stat and /metrics of each blobnode.",
             analysis => analysis.Storage.Health.Unhealthy.Take(Thresholds.MaxDiskRows),
             (lines, unhealthy) =>
             {
@@ -97,7 +97,7 @@ internal static class DiskFamilies
             "disk_id host path idc state",
             "Each broken disk of a shardnode, at most 200 per cluster.",
             "/shardnode/disk/list. Needs the master branch of CubeFS. Shardnodes and blobnodes number their disks "
-                + "separately, so never use this disk_id in a command about a blobnode. Absent if no such disk exists.",
+                + "separately, so never use this disk_id in a command about a blobnode.",
             analysis => analysis.Snapshot.BrokenShardnodeDisks,
             (lines, disk) => lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, "broken")
         ),

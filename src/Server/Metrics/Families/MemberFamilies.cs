@@ -74,8 +74,7 @@ internal static class MemberFamilies
             "clustermgr_member_duplicate_info",
             "member host",
             "A member that is configured under two addresses.",
-            "The label `member` shows the address to delete from your configuration, and `host` the address to keep. "
-                + "Absent if no member is listed twice.",
+            "The label `member` shows the address to delete from your configuration, and `host` the address to keep.",
             analysis => analysis.Snapshot.Members,
             (lines, analysis, member) =>
             {
@@ -127,8 +126,7 @@ internal static class MemberFamilies
             "Number of list entries and strings that the exporter truncated in clustermgr's latest responses.",
             $"The limits are {Thresholds.MaxTextBytes} bytes for each string, {Thresholds.MaxIdcs} IDCs, "
                 + $"{Thresholds.MaxServices} services, and {Thresholds.MaxDiskRows} disks that are broken, in repair, "
-                + "repaired or dropped. Disks beyond the limit raise no DiskNotReplaced ticket. Absent if nothing was "
-                + "truncated.",
+                + "repaired or dropped. Disks beyond the limit raise no DiskNotReplaced ticket.",
             GetCuts,
             (lines, answer) => lines.Add(answer.Cuts, LabelNames.ToLabel(answer.Endpoint))
         ),

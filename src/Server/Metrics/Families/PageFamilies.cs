@@ -27,7 +27,7 @@ internal static class PageFamilies
                 $"cluster {Labels} scope title advice command",
                 "Title, advice and suggested command of each paging alert that is firing.",
                 "If the fault makes client requests fail, `scope` says what is affected: `cluster`, `local` (one "
-                    + "process) or `disk`. Otherwise `scope` is empty. Absent while no page is firing."
+                    + "process) or `disk`. Otherwise `scope` is empty."
             ),
             (lines, analysis) =>
             {
@@ -87,7 +87,7 @@ internal static class PageFamilies
             "cluster ticket subject host disk_id title advice",
             "1 if a ticket (a non-paging alert) is firing in this exporter, 0 if pending.",
             "`ticket` is the alert's name, such as MemberDown. `title` and `advice` are empty until the ticket "
-                + "fires, and are then refreshed every 5 minutes. Absent while no ticket is pending or firing."
+                + "fires, and are then refreshed every 5 minutes."
         ),
         (lines, tickets) =>
         {

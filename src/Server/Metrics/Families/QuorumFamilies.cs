@@ -109,7 +109,7 @@ internal static class QuorumFamilies
                 + "volume needs), `space` (the disks are full), read_only_disks (all disks are read-only), "
                 + "`volumes` (no volume can be allocated, and disks have expired), no_volume (all volumes are "
                 + "locked, or none exists), `uncounted` (the member has started empty), or read_only. Each IDC that "
-                + "lacks hosts or disks has its own series. Absent while clients can write.",
+                + "lacks hosts or disks has its own series.",
             analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
             (lines, memberWrites) =>
             {

@@ -42,7 +42,7 @@ internal static class VolumeFamilies
             "volume",
             "Each volume that is being unlocked, at most 20.",
             "/v2/volume/list?status=4. CubeFS locks a volume against writes while it moves a unit, and unlocks the "
-                + "volume afterwards. Absent if no volume is being unlocked.",
+                + "volume afterwards.",
             analysis => analysis.Snapshot.UnlockingVolumes,
             (lines, volume) => lines.Add(true, $"{volume}")
         ),

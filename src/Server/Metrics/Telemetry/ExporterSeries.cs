@@ -140,7 +140,7 @@ internal static class ExporterSeries
             "Each problem of the exporter itself that keeps it from monitoring, or from saving its state.",
             "`problem` is `storage` (a file under --storage.path cannot be read, written or "
                 + "locked), `probes` (the exporter cannot open connections to check CubeFS's processes) or `overload` "
-                + "(the exporter is short of CPU). Absent while there is no problem.",
+                + "(the exporter is short of CPU).",
             reading =>
                 reading.Problems.Select(problem => new Line(true, problem.Problem, Incident.Shorten(problem.Reason)))
         ),
@@ -149,7 +149,7 @@ internal static class ExporterSeries
             "reason",
             "Why rule evaluation fails in this exporter. Until it recovers, the exporter shows old alerts and sends "
                 + "none.",
-            "Absent while the evaluation works.",
+            "",
             reading => reading.Alerting.Failure is { Length: > 0 } reason ? [new(true, Incident.Shorten(reason))] : []
         ),
         Many(
