@@ -18,4 +18,4 @@ configMapGenerator:
 images:
   - name: clustermgr-exporter
     newName: registry.example.com/clustermgr-exporter
-    newTag: 1.12.0
+    newTag: 2.0.0
