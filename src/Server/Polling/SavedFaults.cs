@@ -98,7 +98,8 @@ internal sealed record SavedFaults(
             memory.Paging.Timers,
             [
                 .. snapshot
-                    .Hosts.Reached.Select(place => new ServicePlace(place.Service, place.Idc))
+                    .Hosts.All.Where(host => host.Probes.HasAnswered && analysis.Services.IsVerified(host))
+                    .Select(host => new ServicePlace(host.Service, host.Idc))
                     .Union(snapshot.ReachedEarlier),
             ],
             memory.MemberFault is { } fault ? fault with { LastSeen = snapshot.ToWallClock(fault.LastSeen) } : null,

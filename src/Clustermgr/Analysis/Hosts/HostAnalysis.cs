@@ -161,17 +161,20 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
     /// <summary>Whether a failed probe of this host can be trusted. A firewall may reject or drop probes, so a probe
     /// must have reached this service in this IDC before. An IDC often has only one proxy or scheduler; for those, it
     /// is enough that probes have reached the service somewhere, and any host in the IDC.</summary>
-    public bool IsVerified(HostRecord host) => IsVerified(Snapshot, host);
+    public bool IsVerified(HostRecord host) => IsVerified(Raft, host);
 
-    private static bool IsVerified(ClusterSnapshot snapshot, HostRecord host)
+    private static bool IsVerified(MemberAnalysis raft, HostRecord host)
     {
-        var reached = snapshot.Hosts.Reached;
+        var (snapshot, reached) = (raft.Snapshot, raft.Snapshot.Hosts.Reached);
         if (host.Probes.Verdict is ProbeOutcome.Foreign or ProbeOutcome.LocalFailure)
         {
             return false;
         }
 
+        // Heartbeats can tell a new firewall from a power cut only while the members are healthy.
+        var isInDoubt = snapshot.Members.Any(member => !member.Up) || raft.AreHeartbeatsUnreliable(snapshot.At);
         return reached.Contains((host.Service, host.Idc))
+            || (isInDoubt && host is { IsBlobnode: false, Probes.HasAnswered: true })
             || (
                 !host.IsBlobnode
                 && reached.Any(place => place.Service == host.Service)
@@ -230,7 +233,7 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
         var liveness = LivenessRules.Decide(
             new(host.Service, host.Probes.Verdict, IsExpired: host.ExpiredSince is not null)
             {
-                IsVerified = IsVerified(snapshot, host),
+                IsVerified = IsVerified(raft, host),
                 ProbeAge = snapshot.At - host.Probes.Since,
                 ProbeAgeAtListing = listedAt - host.Probes.Since,
                 IsMemberFaulty = raft.AreHeartbeatsUnreliable(listedAt),
