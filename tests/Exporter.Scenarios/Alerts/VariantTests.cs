@@ -133,7 +133,7 @@ public sealed class VariantTests
     /// <summary>Sidecars find the members themselves, so none is listed twice. They poll a learner, and share a
     /// member's partition, so the others report both as down.</summary>
     private static string[] ListToldOtherwise(AlertTimeline timeline) =>
-        timeline.TicketNames.Contains("MemberDown")
+        timeline.TicketNames.Contains("MemberDown") || timeline.PageNames.Contains("MemberFault")
             ? ["MemberListedTwice", "LearnerStuck", "MemberIsolated"]
             : ["MemberListedTwice"];
 
@@ -146,13 +146,12 @@ public sealed class VariantTests
         var expected = watching == ExporterPlacement.Sidecars ? incident.PagesWithSidecars : incident.PagesWithReplicas;
         Assert.Equal("", timeline.Errors);
         Assert.True(timeline.PageNames.SequenceEqual(expected ?? alone.PageNames), $"\n{alone}became\n{timeline}");
-        Assert.Empty(
-            Matrix
-                .TicketNames.Intersect(alone.TicketNames)
-                .Where(Incidents.IsCheckedInVariants)
-                .Except(timeline.TicketNames)
-                .Except(watching == ExporterPlacement.Sidecars ? ListToldOtherwise(timeline) : [])
-        );
+        var lost = Matrix
+            .TicketNames.Intersect(alone.TicketNames)
+            .Where(Incidents.IsCheckedInVariants)
+            .Except(timeline.TicketNames)
+            .Except(watching == ExporterPlacement.Sidecars ? ListToldOtherwise(timeline) : []);
+        Assert.False(lost.Any(), $"\n{alone}became\n{timeline}");
         AssertAlertsResolve(incident, alone, timeline);
     }
 
