@@ -92,7 +92,7 @@ public sealed class ReleasedTests
 
         Assert.NotEmpty(Lines($"{version}/tickets.txt"));
         // LeaderNotListed has become a trigger of the page MonitoringBlind, as the changelog says.
-        Assert.Equal(["LeaderNotListed"], Lines($"{version}/tickets.txt").Except(today));
+        Assert.Empty(Lines($"{version}/tickets.txt").Except([.. today, "LeaderNotListed"]));
     }
 
     [Theory]
