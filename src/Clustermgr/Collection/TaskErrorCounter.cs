@@ -11,7 +11,10 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
     /// <summary>The last reading of each task, by scheduler.</summary>
     private readonly Dictionary<(Uri? Scheduler, string Task), TaskReading> _last = [];
 
-    /// <summary>The leader that was last read directly. Forwarded readings are its own.</summary>
+    /// <summary>The recent failures of blob_delete. The scheduler's counts by minute do not give their cause.</summary>
+    private readonly List<(DateTimeOffset At, long Errors, long Waits)> _failedDeletions = [];
+
+    /// <summary>The leader that was last read directly. Forwarded readings are its own, until it follows.</summary>
     private Uri? _leader;
 
     private TaskErrors? _total = start;
@@ -22,7 +25,9 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var (byTask, lostBlobs, isBlobLost) = (_total?.ByTask ?? [], _total?.LostBlobs, false);
         var isUnrecovered = false;
         List<RequestCount?> deletions = [];
-        _leader = round.Find(read => read.Reading.IsFromLeader).Host ?? _leader;
+        _leader =
+            round.Find(read => read.Reading.IsFromLeader).Host
+            ?? (round.Exists(read => read.Host == _leader) ? null : _leader);
         foreach (var (host, reading) in round)
         {
             foreach (var task in reading.Tasks)
@@ -32,10 +37,15 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
                 _last[key] = task;
                 if (task.Errors is { } errors)
                 {
-                    byTask = byTask.SetItem(
-                        task.Task,
-                        byTask.GetValueOrDefault(task.Task) + CountNew(errors, last?.Errors)
+                    var (added, waits) = (
+                        CountNew(errors, last?.Errors),
+                        CountNew(task.CompactionWaits, last?.CompactionWaits)
                     );
+                    byTask = byTask.SetItem(task.Task, byTask.GetValueOrDefault(task.Task) + added);
+                    if (task.Task == TaskReading.BlobDelete && added + waits > 0)
+                    {
+                        _failedDeletions.Add((at, added, waits));
+                    }
                 }
                 if (task.LostBlobErrors is { } lost)
                 {
@@ -50,7 +60,17 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        return _total = new(byTask, lostBlobs, tries.FailedShare, at, isBlobLost, isUnrecovered);
+        return _total = new(byTask, lostBlobs, tries.FailedShare * GetShareOfErrors(at), at, isBlobLost, isUnrecovered);
+    }
+
+    /// <summary>The share of the recently failed deletions that did not just wait for a compaction.</summary>
+    private double GetShareOfErrors(DateTimeOffset now)
+    {
+        _failedDeletions.RemoveAll(failed => (now - failed.At).TotalMinutes > SchedulerParser.RecentMinutes);
+        return _failedDeletions.Count == 0
+            ? 1
+            : _failedDeletions.Sum(failed => (double)failed.Errors)
+                / _failedDeletions.Sum(failed => (double)failed.Errors + failed.Waits);
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>

@@ -5,12 +5,13 @@ namespace Clustermgr.Tests.Collection;
 public sealed class TaskErrorCounterTests
 {
     /// <param name="rounds">The lost blobs that the leaders a and b report. A question mark is a forwarded
-    /// reading.</param>
+    /// reading, and a capital letter a scheduler that now follows.</param>
     [Theory]
     [InlineData("a40 b0; a40 b0; b0 a40; a40 b0", 40)]
     [InlineData("a40 b0; a41 b2", 43)]
     [InlineData("a40; ?40; ?42; a42; a43", 43)]
     [InlineData("?40; a40; ?41; a41", 41)]
+    [InlineData("a0; A0 ?3; A0 ?3; A0 ?4", 1)]
     public void EachErrorOfALeaderCountsOnce(string rounds, long total)
     {
         var counter = new TaskErrorCounter(null);
@@ -20,11 +21,43 @@ public sealed class TaskErrorCounterTests
         Assert.Equal(total, totals.ToList()[^1].LostBlobs);
     }
 
+    /// <summary>2% of the tries fail. For a month, compactions were the only cause.</summary>
+    [Theory]
+    [InlineData(0, 2000, 0)]
+    [InlineData(20, 1980, 0.0002)]
+    [InlineData(2000, 0, 0.02)]
+    public void TheShareOfFailedDeletionsLeavesOutCompactions(long errors, long waits, double share)
+    {
+        var counter = new TaskErrorCounter(null);
+        Add(0, 1_000_000, minute: 0);
+
+        Assert.Equal(share, Add(errors, 1_000_000 + waits, minute: 16).FailedDeletionShare!.Value, precision: 6);
+
+        TaskErrors Add(long allErrors, long allWaits, int minute)
+        {
+            var task = new TaskReading(TaskReading.BlobDelete, true, null, null, null, null, null, allErrors)
+            {
+                CompactionWaits = allWaits,
+                RecentTries = new(98_000, 2000),
+            };
+            return counter.Add([(new("http://a:9800"), new([task]))], Cluster.Start.AddMinutes(minute));
+        }
+    }
+
     private static (Uri?, SchedulerReading) Read(string reading) =>
         (
             reading[0] == '?' ? null : new($"http://{reading[0]}:9800"),
             new([
-                new(TaskReading.DiskRepair, true, 0, 0, 0, 0, 0, null),
+                new(
+                    char.IsUpper(reading[0]) ? TaskReading.BlobDelete : TaskReading.DiskRepair,
+                    true,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    null
+                ),
                 new("shard_repair", true, null, null, null, null, null, null)
                 {
                     LostBlobErrors = long.Parse(reading[1..], CultureInfo.InvariantCulture),

@@ -6,7 +6,7 @@ namespace Clustermgr.Sources.Scheduler;
 internal static class SchedulerParser
 {
     /// <summary>The window of the rule RepairFailing.</summary>
-    private const int RecentMinutes = 15;
+    public const int RecentMinutes = 15;
 
     private static readonly ImmutableArray<string> TaskNames =
     [
@@ -47,8 +47,10 @@ internal static class SchedulerParser
             .OfType<TaskReading>()
             .ToList();
 
-    private static TaskReading ReadTask(JsonFields task, string name) =>
-        new(
+    private static TaskReading ReadTask(JsonFields task, string name)
+    {
+        var waits = name == TaskReading.BlobDelete ? CountErrors(task, "chunk is compacting") : 0;
+        return new(
             name,
             task.Flag("enable"u8, absent: Absent.Anywhere),
             task.Figure("preparing_cnt"u8, absent: Absent.Anywhere),
@@ -57,13 +59,10 @@ internal static class SchedulerParser
             // Just after a repair starts, the scheduler can report a negative number of finished jobs.
             NotNegative(task.Signed("total_tasks_cnt"u8, absent: Absent.Anywhere)),
             NotNegative(task.Signed("repaired_tasks_cnt"u8, absent: Absent.Anywhere)),
-            // A healthy, busy cluster retries up to 2% of its deletions, because their chunk is being compacted.
-            NotNegative(
-                task.Figure("total_err_cnt"u8, absent: Absent.Anywhere)
-                    - (name == TaskReading.BlobDelete ? CountErrors(task, "chunk is compacting") : 0)
-            )
+            NotNegative(task.Figure("total_err_cnt"u8, absent: Absent.Anywhere) - waits)
         )
         {
+            CompactionWaits = waits,
             LostBlobErrors = name == "shard_repair" ? CountErrors(task, "shard may be lost") : null,
             UnrecoveredErrors = name == "shard_repair" ? CountErrors(task, "bid can not recover") : null,
             RecentTries =
@@ -73,6 +72,7 @@ internal static class SchedulerParser
                     ? new(succeeded, failed)
                     : null,
         };
+    }
 
     /// <summary>Sums the last entries of a list such as "[0 3 1]", which ends with the current, incomplete minute.
     /// </summary>

@@ -31,6 +31,10 @@ public sealed record TaskReading(
     /// Null for other tasks.</summary>
     public long? UnrecoveredErrors { get; init; }
 
+    /// <summary>The tries of blob_delete that failed since the scheduler started, because their chunk was being
+    /// compacted. A healthy, busy cluster retries up to 2% of its deletions for that.</summary>
+    public long CompactionWaits { get; init; }
+
     /// <summary>The tries of blob_delete in the last 15 minutes; null for other tasks, or if unreadable.</summary>
     public RequestCount? RecentTries { get; init; }
 }
