@@ -65,7 +65,8 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
     public Task RaiseTestPageAsync(string cluster, Guid id, CancellationToken ct) =>
         SendAsync(HttpMethod.Put, $"{WebPaths.TestPage}?cluster={Uri.EscapeDataString(cluster)}&id={id:N}", ct);
 
-    /// <summary>Refuses an exporter that nobody has named, if it polls other members under a cluster's name.</summary>
+    /// <summary>Refuses an exporter that nobody has named, if it polls other members under a cluster's name.
+    /// A cluster that has only dns+ names has no members to compare yet.</summary>
     public async Task CheckMembersAsync(IEnumerable<ClusterConfig> clusters, CancellationToken ct)
     {
         if (!address.IsGuessed || !clusters.Any())
@@ -74,7 +75,8 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
         }
         var names = (await GetClustersAsync(withReports: false, ct)).Clusters.Select(watched => watched.Name);
         if (
-            clusters.IntersectBy(names, cluster => cluster.Name).FirstOrDefault() is { } cluster
+            clusters.IntersectBy(names, cluster => cluster.Name).FirstOrDefault(cluster => !cluster.Members.IsEmpty)
+                is { } cluster
             && !(await GetClusterAsync(cluster.Name, "", ct)).Facts.Polls(cluster)
         )
         {

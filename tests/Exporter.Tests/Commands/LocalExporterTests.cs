@@ -32,11 +32,13 @@ public sealed class LocalExporterTests : IDisposable
     [InlineData("status --fail-on=firing", Other, 2, "needs a running exporter")]
     [InlineData("history", Own, 0, "no incident")]
     [InlineData("history", Other, 2, "watches other members as prod")]
+    [InlineData("history", Own, 0, "no incident", "dns+http://clustermgr.test:9998")]
     public async Task TheLocalExporterCountsIfItWatchesTheSameMembers(
         string command,
         string watched,
         int exit,
-        string printed
+        string printed,
+        string configured = Own
     )
     {
         await using var site = await StatusSite.StartAsync(
@@ -57,7 +59,7 @@ public sealed class LocalExporterTests : IDisposable
             )
         );
 
-        var (exited, output) = await RunAsync(command, site.Http.BaseAddress);
+        var (exited, output) = await RunAsync(command, site.Http.BaseAddress, configured);
 
         Assert.Matches(printed, output);
         Assert.Equal(exit, exited);
@@ -98,7 +100,7 @@ public sealed class LocalExporterTests : IDisposable
         _folder.Write("exporter.yaml", $"clusters: [{{ name: prod, members: [{members}] }}]");
 
     /// <summary>Runs a command whose own polls find a healthy cluster.</summary>
-    private async Task<(int Exit, string Output)> RunAsync(string command, Uri? local)
+    private async Task<(int Exit, string Output)> RunAsync(string command, Uri? local, string members = Own)
     {
         using var output = new StringWriter();
         using var healthy = new SimulatedCluster(new() { FirstLeader = 1 }, TimeProvider.System);
@@ -109,7 +111,7 @@ public sealed class LocalExporterTests : IDisposable
             CreateWriteTransport = _ => throw new InvalidOperationException("nothing is written"),
         };
         var exit = await CommandLine
-            .Parse(CommandLine.Create(() => session), [.. command.Split(' '), $"--config.file={Write(Own)}"])
+            .Parse(CommandLine.Create(() => session), [.. command.Split(' '), $"--config.file={Write(members)}"])
             .InvokeAsync(new() { ProcessTerminationTimeout = null }, Ct);
         return (exit, $"{output}");
     }
