@@ -31,8 +31,8 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
         );
 
     /// <summary>The services and IDCs that probes have reached. Blobnodes are excluded if none responds any more,
-    /// because a new firewall is more likely than the loss of all blobnodes. If nothing else responds either, all are.
-    /// Their heartbeats then decide.</summary>
+    /// because a new firewall is more likely than the loss of all blobnodes. If nothing else responds either, all are,
+    /// until the blobnodes' heartbeats have expired.</summary>
     public IReadOnlySet<(string Service, string Idc)> Reached { get; } = FindReached(all);
 
     public IReadOnlySet<ulong> LoadedDisks => field ??= all.SelectMany(host => host.Probes.LoadedDisks).ToHashSet();
@@ -47,7 +47,7 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
     {
         var isAnyBlobnodeReached = all.Any(host => host is { IsBlobnode: true, Probes.Verdict: ProbeOutcome.Answers });
         if (
-            all.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true })
+            all.Any(host => host is { IsBlobnode: true, Probes.HasAnswered: true, ExpiredSince: null })
             && !all.Any(host => host.Probes.Verdict == ProbeOutcome.Answers)
         )
         {
