@@ -8,15 +8,14 @@ public sealed class RestartedExporterTests
     private static readonly ImmutableArray<string> MoveTickets =
     [
         "a-disk-is-slow",
-        "a-file-system-is-damaged",
         "access-names-a-load-balancer",
-        "an-exporter-restarts-while-all-idcs-are-dark",
-        "an-idc-is-dark-and-another-one-seems-so",
         "blobnodes-accept-no-connections",
+        "no-shard-reaches-a-blobnode",
         "no-volume-is-idle-while-a-host-is-stopped",
         "scenario-disk-slow",
-        "the-queues-of-repairs-and-drops-grow",
+        "scenario-leader-lost-again-and-again",
         "the-scheduler-that-leads-dies-and-then-the-other",
+        "the-scheduler-that-leads-hangs",
     ];
 
     /// <summary>A new process has never heard the slow leader, so QuorumDown replaces MemberFault.</summary>
