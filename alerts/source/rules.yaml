@@ -40,7 +40,7 @@ groups:
         {{- or $labels.exported_cluster $labels.cluster | urlquery }}#clustermgr{{
           or $labels.ticket $labels.alertname $labels.page | reReplaceAll "^Clustermgr|_" "" | toLower }}'
       dashboard_url: &dashboard '{{ with $externalLabels.grafana_url }}
-        {{- . }}/d/clustermgr-cluster?var-cluster={{ or $labels.exported_cluster $labels.cluster | urlquery }}{{ else }}
+        {{- . }}/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}{{ else }}
         {{- with printf "(clustermgr_exporter_url_info or on (job, instance) clustermgr:url)
           and on (job, instance) clustermgr_up{cluster=%q,exported_cluster=%q}"
           $labels.cluster (or $labels.exported_cluster "") | query }}
@@ -208,6 +208,7 @@ groups:
         unless on (cluster, exported_cluster) last_over_time(clustermgr_up[2m])
 
   # Dead hosts and faulty members make clustermgr report no space, and have their own pages.
+  # A single large import looks like a day's growth, so that forecast pages only below 30%.
   # The last forecast is for a runaway client: even the slowest of the last three hours fills the space in thirteen.
   - alert: ClustermgrWritableSpaceCritical
     expr: |
@@ -216,6 +217,7 @@ groups:
         cubefs_cluster_node_type:clustermgr_space_judged:ratio < 0.05 # threshold: share
         or cubefs_cluster_node_type:clustermgr_space_judged:ratio < 2 # threshold: days
           * last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])
+          and cubefs_cluster_node_type:clustermgr_space_judged:ratio < 0.3
         or cubefs_cluster_node_type:clustermgr_space_judged:ratio
           < 13 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[150m])
           and last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[1h] offset 150m))

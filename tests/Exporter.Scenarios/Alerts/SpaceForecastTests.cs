@@ -46,6 +46,15 @@ public sealed class SpaceForecastTests
             20
         );
 
+    [Theory]
+    [InlineData(70, false)]
+    [InlineData(50, true)]
+    public void OneLargeImportPagesOnlyIfLittleSpaceIsLeft(double writable, bool pages) =>
+        Assert.Equal(
+            pages,
+            Play(96, Fill(writable, at => at is >= 50 and < 52 ? 12.5 : 0)).Any(alert => alert.Alert == Page)
+        );
+
     /// <summary>1.12.0 paged after 3.4 hours of such writes, and after 4.25 if it had only just started.</summary>
     [Theory]
     [InlineData(0, 4.25)]

@@ -243,7 +243,7 @@ public sealed class RulesCommandTests
         var alert = Alert(rules, "BlobsLost").Map("annotations");
         Assert.Equal("https://wiki/runbooks#clustermgrblobslost", RenderRunbook(alert));
         Assert.Equal(
-            "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ or $labels.exported_cluster $labels.cluster | urlquery }}",
+            "https://grafana.example.com/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}",
             alert.Text("dashboard_url")
         );
         Assert.Equal(
