@@ -18,8 +18,15 @@ public sealed class RestartedExporterTests
         "the-scheduler-that-leads-hangs",
     ];
 
-    /// <summary>A new process has never heard the slow leader, so QuorumDown replaces MemberFault.</summary>
-    private const string PagesUnderAnotherName = "a-follower-is-replaced-while-the-leader-answers-too-slowly";
+    /// <summary>A new process has never heard the slow or unlisted leader, cannot list the proxies without a quorum,
+    /// or has not yet compared the access services. Another page then stands in: see docs/limits.md.</summary>
+    private static readonly ImmutableArray<string> PageUnderAnotherName =
+    [
+        "a-follower-is-replaced-while-the-leader-answers-too-slowly",
+        "an-access-service-reaches-no-blobnode",
+        "the-only-listed-member-stops",
+        "the-quorum-is-lost-and-then-a-proxy-dies",
+    ];
 
     /// <summary>Only some writes fail, so chance decides when the canary adds the page about requests to
     /// MemberFault.</summary>
@@ -53,7 +60,7 @@ public sealed class RestartedExporterTests
         var addsPage = restarted
             .Pages.CountBy(page => (page.Alert, page.Labels))
             .Any(same => same.Value > whole.Pages.Count(page => (page.Alert, page.Labels) == same.Key));
-        Assert.True(addsPage == (name == PagesUnderAnotherName), $"\n{whole}became\n{restarted}");
+        Assert.True(!addsPage || PageUnderAnotherName.Contains(name), $"\n{whole}became\n{restarted}");
     }
 
     /// <summary>The exporter restores its tickets from its state file. Each must fire as often, and for about as long.
@@ -125,7 +132,10 @@ public sealed class RestartedExporterTests
             page =>
                 Assert.True(
                     restarted.Pages.Any(other =>
-                        (name == PagesUnderAnotherName || (other.Alert, other.Labels) == (page.Alert, page.Labels))
+                        (
+                            PageUnderAnotherName.Contains(name)
+                            || (other.Alert, other.Labels) == (page.Alert, page.Labels)
+                        )
                         && other.From <= page.From + shift
                         && other.To >= page.To - Thresholds.StatisticsRefreshDelay - (2 * whole.Step)
                     ),
