@@ -42,7 +42,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
                         CountNew(task.CompactionWaits, last?.CompactionWaits)
                     );
                     byTask = byTask.SetItem(task.Task, byTask.GetValueOrDefault(task.Task) + added);
-                    if (task.Task == TaskReading.BlobDelete && added + waits > 0)
+                    if (last is not null && task.Task == TaskReading.BlobDelete && added + waits > 0)
                     {
                         _failedDeletions.Add((at, added, waits));
                     }

@@ -31,7 +31,7 @@ public sealed class TaskErrorCounterTests
         var counter = new TaskErrorCounter(null);
         Add(0, 1_000_000, minute: 0);
 
-        Assert.Equal(share, Add(errors, 1_000_000 + waits, minute: 16).FailedDeletionShare!.Value, precision: 6);
+        Assert.Equal(share, Add(errors, 1_000_000 + waits, minute: 1).FailedDeletionShare!.Value, precision: 6);
 
         TaskErrors Add(long allErrors, long allWaits, int minute)
         {
