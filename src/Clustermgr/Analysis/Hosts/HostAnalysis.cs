@@ -171,8 +171,12 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
             return false;
         }
 
-        // Heartbeats can tell a new firewall from a power cut only while the members are healthy.
-        var isInDoubt = snapshot.Members.Any(member => !member.Up) || raft.AreHeartbeatsUnreliable(snapshot.At);
+        // Heartbeats tell a new firewall from a power cut. That takes some minutes, and needs healthy members.
+        var isProvenLive =
+            host.ExpiredSince is null
+            && snapshot.Hosts.ListedAt[host.Service] - host.Probes.Since >= LivenessRules.GetExpiryDelay(host.Service);
+        var isInDoubt =
+            !isProvenLive && (snapshot.Members.Any(member => !member.Up) || raft.AreHeartbeatsUnreliable(snapshot.At));
         return reached.Contains((host.Service, host.Idc))
             || (isInDoubt && host is { IsBlobnode: false, Probes.HasAnswered: true })
             || (
