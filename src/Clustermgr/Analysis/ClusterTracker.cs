@@ -24,7 +24,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             _roundBegan = next.At;
             _memory = Remember(last);
         }
-        if (TaskConditions.IsBlobLost(last, next))
+        if (IsBlobLost(last, next))
         {
             _memory = _memory with { BlobLostAt = next.At };
         }
@@ -32,6 +32,14 @@ internal sealed class ClusterTracker(ClusterMemory memory)
         var isPartitioned = next.AreAllMembersDown && IsExporterPartitioned();
         return new(next, isPartitioned ? _memory with { Leading = null, IsExporterPartitioned = true } : _memory);
     }
+
+    /// <summary>Whether the schedulers have just reported a lost blob. While volumes are at risk, a repair can lack
+    /// shards that will return. While a blobnode is away, its downloads fail like those of corrupt shards.</summary>
+    private static bool IsBlobLost(ClusterAnalysis last, ClusterSnapshot next) =>
+        next.Scheduler.Errors is { } errors
+        && !ReferenceEquals(errors, last.Snapshot.Scheduler.Errors)
+        && (errors.HasNewLostBlob || (errors.HasNewUnrecovered && !last.Services.IsBlobnodeAway))
+        && !last.Diagnosis.Holds(ConditionKind.VolumeAtRisk);
 
     private static ClusterMemory Remember(ClusterAnalysis last) =>
         new()

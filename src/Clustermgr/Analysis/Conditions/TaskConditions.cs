@@ -25,14 +25,6 @@ internal static class TaskConditions
         "shard_repair",
     ];
 
-    /// <summary>Whether the schedulers have just reported a lost blob. While volumes are at risk, a repair can lack
-    /// shards that will return. While a blobnode is away, its downloads fail like those of corrupt shards.</summary>
-    public static bool IsBlobLost(ClusterAnalysis last, ClusterSnapshot next) =>
-        next.Scheduler.Errors is { } errors
-        && !ReferenceEquals(errors, last.Snapshot.Scheduler.Errors)
-        && (errors.HasNewLostBlob || (errors.HasNewUnrecovered && !last.Services.IsBlobnodeAway))
-        && !last.Diagnosis.Holds(ConditionKind.VolumeAtRisk);
-
     public static IEnumerable<Condition> Find(DiskAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
@@ -181,11 +173,12 @@ internal static class TaskConditions
         Func<SwitchRecord, string, Sentence[]> text
     )
     {
-        var read = TaskSwitches.GetPresent(snapshot).Where(entry => entry.Reading is not null).ToList();
+        // Without a quorum, only the switches that are off become stale, because the scheduler confirms the others.
+        var present = TaskSwitches.GetPresent(snapshot).ToList();
         return kind.DecideEach(
-            isKnown: read.Count > 0,
-            from entry in read
-            where holds(entry)
+            isKnown: present.TrueForAll(entry => entry.Reading is not null),
+            from entry in present
+            where entry.Reading is not null && holds(entry)
             select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(entry.State)))
         );
     }
