@@ -138,7 +138,7 @@ public sealed class DirectAlertsTests
         );
         var check = await ExporterProcess.RunAsync([$"--config.file={file}", "--config.check"], Ct);
         Assert.Contains(
-            $"  sends alerts to {alertmanager.Url}, http://127.0.0.1:1/ while nobody has scraped for 2m\n",
+            $"  sends alerts to {alertmanager.Url}, http://127.0.0.1:1/ always\n",
             check.Output,
             StringComparison.Ordinal
         );

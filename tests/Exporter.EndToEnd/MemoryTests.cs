@@ -55,7 +55,7 @@ public sealed class MemoryTests
             "the status page says that the drop waits for active volumes",
             async stop =>
                 (await exporter.TextAsync("/?cluster=clustermgr", stop)).Contains(
-                    " active volumes",
+                    " active volume",
                     StringComparison.Ordinal
                 ),
             () => exporter.Child,

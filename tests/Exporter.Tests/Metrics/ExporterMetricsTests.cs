@@ -161,7 +161,7 @@ public sealed class ExporterMetricsTests
 
         var build = page.One("clustermgr_exporter_build_info");
         Assert.Equal(Environment.Version.ToString(), build.Label("dotnet_version"));
-        Assert.StartsWith("1.", build.Label("version"), StringComparison.Ordinal);
+        Assert.Matches(@"^\d+\.\d+\.\d+", build.Label("version"));
         var resident = page.One("process_resident_memory_bytes").Value;
         Assert.InRange(resident, 1 << 20, 1L << 40);
         Assert.InRange(page.One("process_virtual_memory_bytes").Value, resident, 1L << 50);

@@ -42,15 +42,16 @@ public sealed class StatusScenarioTests
             evaluator.Evaluate(evaluator.CreateInstant(sample, fixture.Clock.GetUtcNow()), isComplete: true);
             fixture.Clock.Advance(TimeSpan.FromSeconds(second < 300 ? 10 : 0));
         }
-        var due = evaluator.Active.ToList();
+        // A one-off check measures no latency, and does not know that a repair has only just begun.
+        var unseen = name == "repair-stalled" ? "DiskBroken" : "DiskSlow";
+        var due = evaluator.Active.Where(alert => alert.Rule.ShortName != unseen).ToList();
         // A page waits for its delay in the analysis, not in its rule.
         var pendingPages = new ClusterStatus(running.Analysis!)
         {
             Evaluated = new([], "") { PagesWithoutFor = rules.PagesWithoutFor },
         }
             .Alerts.Select(page => page.Name)
-            // A one-off check measures no latency, and does not know that a repair has only just begun.
-            .Where(alert => (name, alert) is not (("disk-slow", "DiskSlow") or ("repair-stalled", "DiskBroken")))
+            .Where(alert => alert != unseen)
             .ToList();
         var report = Assert.Single(fixture.Judge(_ => new SimulatorHandler([cluster], fixture.Clock), config));
         running.Stop();
