@@ -79,7 +79,9 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await page.GoBackAsync();
 
         Assert.True(cluster.Simulated.SetDisk(5, SimulatedDiskStatus.Normal));
-        await page.Locator("[data-key=past] a").First.ClickAsync();
+        // The page resolves after a minute, and then the incident closes.
+        var timeout = (float)(3 * ExporterProcess.Patience).TotalMilliseconds;
+        await page.Locator("[data-key=past] a").First.ClickAsync(new() { Timeout = timeout });
         await Expect(page.Locator(".timeline.past")).ToContainTextAsync("broken");
         await page.Locator(".copy-command").ClickAsync();
         Assert.StartsWith(
