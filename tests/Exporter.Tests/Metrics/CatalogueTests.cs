@@ -6,6 +6,22 @@ public sealed class CatalogueTests
 
     private static IEnumerable<Family> All => Catalogue.Families.Concat(ExporterSeries.All);
 
+    private static readonly string[] OfFaults =
+    [
+        "clustermgr_member_duplicate_info",
+        "clustermgr_answer_cuts",
+        "clustermgr_disk_health_info",
+        "clustermgr_shardnode_disk_info",
+        "clustermgr_volume_unlocking_info",
+        "clustermgr_client_write_obstacle_info",
+        "clustermgr_access_state_info",
+        "clustermgr_condition_info",
+        "clustermgr_condition_impact",
+        "clustermgr_incident",
+        "clustermgr_page_info",
+        "clustermgr_ticket",
+    ];
+
     [Fact]
     public void MetricNamesAreUnique() => Assert.Distinct(All.Select(family => family.Name));
 
@@ -99,8 +115,11 @@ public sealed class CatalogueTests
         Assert.All(All, series => Assert.Matches(@"^[0-9A-Z].*\.$", series.Help));
         Assert.All(All, series => Assert.InRange(series.Help.Length, 5, LongestHelp));
         Assert.All(All, series => Assert.DoesNotContain("bsent", series.Help, StringComparison.Ordinal));
-        // Series whose notes do not mention absence are always present: counters, and the exporter's own metrics.
-        var always = All.Where(series => !series.Notes.Contains("bsent", StringComparison.Ordinal));
+        // Series whose notes do not mention absence are always present, or describe a fault: the manual says once that
+        // those are absent without one.
+        var always = All.Where(series =>
+            !series.Notes.Contains("bsent", StringComparison.Ordinal) && !OfFaults.Contains(series.Name)
+        );
         Assert.Equal(
             ["clustermgr_raft_leader_changes_total", "clustermgr_command_info"],
             always.Select(series => series.Name).Except(ExporterSeries.All.Select(series => series.Name))
