@@ -52,7 +52,7 @@ internal sealed class PollScheduler(TimeProvider time, ILogger log)
         }
     }
 
-    /// <summary>Cancellation ends the loop. A lack of memory loses one poll, and logging it would need memory.</summary>
+    /// <summary>Cancellation ends the loop. A lack of memory loses one poll; logging would need memory.</summary>
     private static bool IsExpected(Exception e, CancellationToken ct) =>
         (e is OperationCanceledException && ct.IsCancellationRequested) || Heap.IsExhausted(e);
 }

@@ -21,8 +21,12 @@ internal sealed class BenchmarkProcess : IAsyncDisposable
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-            Environment = { ["CLUSTERMGR_EXPORTER_STORAGE_PATH"] = "none" },
         };
+        // Release 1.12.0 stores nothing by default, and refuses this value.
+        if (program != Environment.GetEnvironmentVariable("EXPORTER_BESIDE"))
+        {
+            info.Environment["CLUSTERMGR_EXPORTER_STORAGE_PATH"] = "none";
+        }
         var process = new Process { StartInfo = info };
         DataReceivedEventHandler take = (_, line) =>
         {
