@@ -62,9 +62,7 @@ internal static class CatalogueMarkdown
             | failed disk | A disk that its blobnode or clustermgr reports as broken. |
             | expired, dropped | An expired disk sends no heartbeat. A dropped disk was emptied on purpose. |
             | task switch | A setting in clustermgr that turns one background task on or off. |
-            | canary | The exporter's optional test, which writes and reads a small blob. |
             | condition | One symptom that the exporter looks for. An incident groups conditions by cause. |
-            | sidecar | An exporter that runs on a member's host. |
 
             The last column often begins with the source of the value: a path of CubeFS's API, or a field of `/stat`.
             Fields are spelled as in CubeFS's master branch; up to v3.5.3, `raft_state` is `raftState`, for example.
