@@ -440,7 +440,7 @@ public sealed class ConditionsTests
         return before;
     }
 
-    private static ImmutableArray<Condition> Find(ClusterSnapshot snapshot) =>
+    internal static ImmutableArray<Condition> Find(ClusterSnapshot snapshot) =>
         ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.Conditions;
 
     internal static ConditionState GetState(ClusterSnapshot snapshot, string condition) =>

@@ -174,11 +174,11 @@ internal static class TaskConditions
     )
     {
         // Without a quorum, only the switches that are off become stale, because the scheduler confirms the others.
-        var present = TaskSwitches.GetPresent(snapshot).ToList();
+        var byRead = TaskSwitches.GetPresent(snapshot).ToLookup(entry => entry.Reading is not null);
         return kind.DecideEach(
-            isKnown: present.TrueForAll(entry => entry.Reading is not null),
-            from entry in present
-            where entry.Reading is not null && holds(entry)
+            isKnown: byRead[true].Any() && !byRead[false].Any(entry => holds(entry with { Reading = entry.LastKnown })),
+            from entry in byRead[true]
+            where holds(entry)
             select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(entry.State)))
         );
     }
