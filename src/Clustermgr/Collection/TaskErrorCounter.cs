@@ -60,17 +60,18 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        return _total = new(byTask, lostBlobs, tries.FailedShare * GetShareOfErrors(at), at, isBlobLost, isUnrecovered);
+        return _total = new(byTask, lostBlobs, GetShareOfErrors(tries, at), at, isBlobLost, isUnrecovered);
     }
 
-    /// <summary>The share of the recently failed deletions that did not just wait for a compaction.</summary>
-    private double GetShareOfErrors(DateTimeOffset now)
+    /// <summary>The share of the tries that failed, and did not just wait for a compaction.</summary>
+    private double? GetShareOfErrors(RequestCount tries, DateTimeOffset now)
     {
         _failedDeletions.RemoveAll(failed => (now - failed.At).TotalMinutes > SchedulerParser.RecentMinutes);
-        return _failedDeletions.Count == 0
-            ? 1
-            : _failedDeletions.Sum(failed => (double)failed.Errors)
-                / _failedDeletions.Sum(failed => (double)failed.Errors + failed.Waits);
+        var errors = _failedDeletions.Sum(failed => (double)failed.Errors);
+        var all = errors + _failedDeletions.Sum(failed => (double)failed.Waits);
+        return all > 0 ? tries.FailedShare * errors / all
+            : tries.Failed == 0 ? tries.FailedShare
+            : null;
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>
