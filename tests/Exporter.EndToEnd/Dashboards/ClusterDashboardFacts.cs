@@ -327,7 +327,7 @@ internal static class ClusterDashboardFacts
             .Query("D")
             // No remaining time is estimated for a repair that has finished no job.
             .None(Worked, ("disk_id", "6"))
-            .Within(Progressing, 1, 600, ("disk_id", "6"), ("task", "disk_repair"))
+            .Within(Progressing, 10, 6000, ("disk_id", "6"), ("task", "disk_repair"))
             .Query("E")
             .Within(Worked, 0, 600, ("disk_id", "6"), ("task", "disk_repair"))
             .Panel("Chunks used, by disk")

@@ -268,6 +268,7 @@ public sealed class DashboardClusters : IAsyncLifetime
             Progressing => options with
             {
                 SchedulersRun = true,
+                Volumes = 1000, // the repair must outlast the tests, also on a busy machine
                 Timings = options.Timings with { RepairJob = TimeSpan.FromSeconds(8) },
             },
             Empty => Scenario.Parse("new-empty-cluster").Configure(options),
