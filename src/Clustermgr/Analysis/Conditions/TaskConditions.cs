@@ -174,11 +174,12 @@ internal static class TaskConditions
     )
     {
         // Without a quorum, only the switches that are off become stale, because the scheduler confirms the others.
-        var byRead = TaskSwitches.GetPresent(snapshot).ToLookup(entry => entry.Reading is not null);
+        var present = TaskSwitches.GetPresent(snapshot).ToList();
         return kind.DecideEach(
-            isKnown: byRead[true].Any() && !byRead[false].Any(entry => holds(entry with { Reading = entry.LastKnown })),
-            from entry in byRead[true]
-            where holds(entry)
+            isKnown: present.Exists(entry => entry.Reading is not null)
+                && !present.Exists(entry => entry.Reading is null && holds(entry with { Reading = entry.LastKnown })),
+            from entry in present
+            where entry.Reading is not null && holds(entry)
             select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(entry.State)))
         );
     }

@@ -31,10 +31,12 @@ public sealed class HostStates(HostRecords records, ImmutableArray<HostState> de
     public IEnumerable<HostState> Get(Liveness liveness) => Unhealthy.Where(host => host.Liveness == liveness);
 
     public IEnumerable<HostState> GetUnavailable(string service) =>
-        Unhealthy
-            .Where(host => host.Service == service && host.Liveness.IsUnavailable)
-            .OrderBy(host => host.Idc, StringComparer.Ordinal)
-            .ThenBy(host => host.Url, StringComparer.Ordinal);
+        Unhealthy.IsEmpty
+            ? []
+            : Unhealthy
+                .Where(host => host.Service == service && host.Liveness.IsUnavailable)
+                .OrderBy(host => host.Idc, StringComparer.Ordinal)
+                .ThenBy(host => host.Url, StringComparer.Ordinal);
 
     public bool IsAnyUnknown(string service) => Get(Liveness.Unknown).Any(host => host.Service == service);
 
