@@ -154,35 +154,20 @@ public sealed class StorageConditionsTests
         );
     }
 
-    /// <summary>A disk is broken, and balance has been read.</summary>
+    /// <summary>With a quorum, the key itself is unreadable, perhaps for ever. An unknown condition would keep the
+    /// tickets of all switches open.</summary>
     [Theory]
-    [InlineData("true", ConditionState.No)]
-    [InlineData(null, ConditionState.Unknown)]
-    public void OnlyTheSwitchOfTheRepairMustBeReadToTellThatRepairIsOn(string? repair, ConditionState expected)
-    {
-        var snapshot = Healthy()
-            .Says(0, Leader(1, 5, [1, 2, 3]).WithSpace(new IdcReading { Idc = "z0", Broken = 1 }))
-            .Apply("balance", new SwitchReading("true"), Start);
-        snapshot = repair is null ? snapshot : snapshot.Apply("disk_repair", new SwitchReading(repair), Start);
-
-        Assert.Equal(
-            expected,
-            Find(snapshot).Single(each => each.Kind == ConditionKind.RepairOffWithBrokenDisks).State
-        );
-    }
-
-    [Fact]
-    public void ASwitchThatWasOffIsNotCalledFineOnceItIsStale()
+    [InlineData(false, ConditionState.Unknown)]
+    [InlineData(true, ConditionState.No)]
+    public void AStaleSwitchLeavesItsConditionUnknownOnlyWithoutAQuorum(bool hasQuorum, ConditionState expected)
     {
         var snapshot = Healthy()
             .Apply("blob_delete", new SwitchReading("false"), Start)
             .Apply("balance", new SwitchReading("true"), Start.AddSeconds(90))
-            .Says(0, Leader(1, 5, [1, 2, 3]), at: 91);
+            .Says(0, Leader(1, 5, [1, 2, 3]), at: 91)
+            .ApplyQuorum(hasQuorum);
 
-        Assert.Equal(
-            ConditionState.Unknown,
-            Find(snapshot).Single(each => each.Kind == ConditionKind.TaskSwitchOff).State
-        );
+        Assert.Equal(expected, Find(snapshot).Single(each => each.Kind == ConditionKind.TaskSwitchOff).State);
     }
 
     [Fact]
