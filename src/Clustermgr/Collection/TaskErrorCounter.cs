@@ -60,18 +60,16 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        return _total = new(byTask, lostBlobs, GetShareOfErrors(tries, at), at, isBlobLost, isUnrecovered);
+        var share = tries.FailedShare * (1 - GetShareOfWaits(tries.Failed, at));
+        return _total = new(byTask, lostBlobs, share, at, isBlobLost, isUnrecovered);
     }
 
-    /// <summary>The share of the tries that failed, and did not just wait for a compaction.</summary>
-    private double? GetShareOfErrors(RequestCount tries, DateTimeOffset now)
+    /// <summary>The share of the recently failed deletions that are known to have waited for a compaction.</summary>
+    private double GetShareOfWaits(double failures, DateTimeOffset now)
     {
-        _failedDeletions.RemoveAll(failed => (now - failed.At).TotalMinutes > SchedulerParser.RecentMinutes);
-        var errors = _failedDeletions.Sum(failed => (double)failed.Errors);
-        var all = errors + _failedDeletions.Sum(failed => (double)failed.Waits);
-        return all > 0 ? tries.FailedShare * errors / all
-            : tries.Failed == 0 ? tries.FailedShare
-            : null;
+        _failedDeletions.RemoveAll(failed => (now - failed.At).TotalMinutes > SchedulerParser.RecentMinutes + 1);
+        var seen = _failedDeletions.Sum(failed => (double)failed.Errors + failed.Waits);
+        return seen == 0 ? 0 : _failedDeletions.Sum(failed => (double)failed.Waits) / Math.Max(seen, failures);
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>

@@ -21,21 +21,19 @@ public sealed class TaskErrorCounterTests
         Assert.Equal(total, totals.ToList()[^1].LostBlobs);
     }
 
-    /// <summary>2% of the tries fail. For a month, compactions were the only cause. The cause of the failures
-    /// from before the first round is unknown.</summary>
+    /// <summary>2% of the tries fail. For a month, compactions were the only cause. Failures from before the
+    /// first round may all be errors.</summary>
     [Theory]
-    [InlineData(0, 0, null)]
-    [InlineData(0, 2000, 0.0)]
+    [InlineData(0, 20, 0.0198)]
+    [InlineData(0, 2000, 0)]
     [InlineData(20, 1980, 0.0002)]
     [InlineData(2000, 0, 0.02)]
-    public void TheShareOfFailedDeletionsLeavesOutCompactions(long errors, long waits, double? share)
+    public void TheShareOfFailedDeletionsLeavesOutCompactions(long errors, long waits, double share)
     {
         var counter = new TaskErrorCounter(null);
         Add(0, 1_000_000, minute: 0);
 
-        var shown = Add(errors, 1_000_000 + waits, minute: 1).FailedDeletionShare;
-
-        Assert.Equal(share, shown is { } known ? Math.Round(known, 6) : null);
+        Assert.Equal(share, Add(errors, 1_000_000 + waits, minute: 1).FailedDeletionShare!.Value, precision: 6);
 
         TaskErrors Add(long allErrors, long allWaits, int minute)
         {

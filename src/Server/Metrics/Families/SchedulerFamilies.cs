@@ -111,8 +111,8 @@ internal static class SchedulerFamilies
         PerCluster(
             "clustermgr_blob_delete_failure_ratio",
             "Share of the tries of blob_delete that failed in the last 15 minutes, over all schedulers.",
-            $"/stats: success_per_min and failed_per_min, without waits for a compaction. {Absent} Also absent "
-                + "without tries, or if all failures precede the exporter's start.",
+            "/stats: success_per_min and failed_per_min, without waits for a compaction since the last start or "
+                + $"reload. {Absent} Also absent without tries.",
             analysis => analysis.Snapshot.Scheduler.Errors?.FailedDeletionShare
         ),
         PerCluster(
