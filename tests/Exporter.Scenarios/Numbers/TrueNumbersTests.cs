@@ -75,8 +75,8 @@ public sealed class TrueNumbersTests
     [Theory, Trait(Tier.Name, Tier.Sweeps)]
     // The last reading has 9% of failures, after others with 100%. It is taken for one second of a total outage.
     [InlineData(1798920267, "writes are said to resume at 801 s")]
-    // Hosts are probed in turn, so one host of a dead IDC is found a poll before the others.
-    [InlineData(1798920270, "564 s: (volumes_degraded, code_mode=EC6P6,missing=1) is 79")]
+    // Hosts are probed in turn, so some hosts of a dead IDC are found a poll before the others.
+    [InlineData(1798920270, "564 s: (volumes_degraded, code_mode=EC6P6,missing=3) is 79")]
     public void AKnownDefectIsTheOnlyMistakeOfItsSeed(int seed, string mistake)
     {
         var (steps, end) = Draw(seed);
