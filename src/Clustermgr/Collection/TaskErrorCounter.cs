@@ -12,7 +12,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
     private readonly Dictionary<(Uri? Scheduler, string Task), TaskReading> _last = [];
 
     /// <summary>The recent failures of blob_delete. The scheduler's counts by minute do not give their cause.</summary>
-    private readonly List<(DateTimeOffset At, long Errors, long Waits)> _failedDeletions = [];
+    private readonly List<(Uri? Scheduler, DateTimeOffset At, long Errors, long Waits)> _failedDeletions = [];
 
     /// <summary>The leader that was last read directly. Forwarded readings are its own, until it follows.</summary>
     private Uri? _leader;
@@ -32,7 +32,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         {
             foreach (var task in reading.Tasks)
             {
-                var key = (host ?? _leader, task.Task);
+                var key = (Scheduler: host ?? _leader, task.Task);
                 var last = _last.GetValueOrDefault(key);
                 _last[key] = task;
                 if (task.Errors is { } errors)
@@ -42,9 +42,11 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
                         CountNew(task.CompactionWaits, last?.CompactionWaits)
                     );
                     byTask = byTask.SetItem(task.Task, byTask.GetValueOrDefault(task.Task) + added);
-                    if (last is not null && task.Task == TaskReading.BlobDelete && added + waits > 0)
+                    if (last is not null && task.Task == TaskReading.BlobDelete)
                     {
-                        _failedDeletions.Add((at, added, waits));
+                        var hasRestarted = task.CompactionWaits < last.CompactionWaits;
+                        _failedDeletions.RemoveAll(failed => hasRestarted && failed.Scheduler == key.Scheduler);
+                        _failedDeletions.Add((key.Scheduler, at, added, waits));
                     }
                 }
                 if (task.LostBlobErrors is { } lost)
@@ -60,16 +62,16 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        var share = tries.FailedShare * (1 - GetShareOfWaits(tries.Failed, at));
+        _failedDeletions.RemoveAll(failed =>
+            failed.Errors + failed.Waits == 0 || (at - failed.At).TotalMinutes > SchedulerParser.RecentMinutes + 1
+        );
+        var known = _failedDeletions.FindAll(failed =>
+            round.Exists(read => (read.Host ?? _leader) == failed.Scheduler)
+        );
+        // A failure counts as an error, unless it is known to be a wait for a compaction.
+        var failures = Math.Max(tries.Failed, known.Sum(failed => (double)failed.Errors + failed.Waits));
+        var share = tries.FailedShare * (1 - (known.Sum(failed => (double)failed.Waits) / Math.Max(failures, 1)));
         return _total = new(byTask, lostBlobs, share, at, isBlobLost, isUnrecovered);
-    }
-
-    /// <summary>The share of the recently failed deletions that are known to have waited for a compaction.</summary>
-    private double GetShareOfWaits(double failures, DateTimeOffset now)
-    {
-        _failedDeletions.RemoveAll(failed => (now - failed.At).TotalMinutes > SchedulerParser.RecentMinutes + 1);
-        var seen = _failedDeletions.Sum(failed => (double)failed.Errors + failed.Waits);
-        return seen == 0 ? 0 : _failedDeletions.Sum(failed => (double)failed.Waits) / Math.Max(seen, failures);
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>

@@ -31,19 +31,33 @@ public sealed class TaskErrorCounterTests
     public void TheShareOfFailedDeletionsLeavesOutCompactions(long errors, long waits, double share)
     {
         var counter = new TaskErrorCounter(null);
-        Add(0, 1_000_000, minute: 0);
+        AddDeletions(counter, 0, 1_000_000, minute: 0);
 
-        Assert.Equal(share, Add(errors, 1_000_000 + waits, minute: 1).FailedDeletionShare!.Value, precision: 6);
+        Assert.Equal(share, AddDeletions(counter, errors, 1_000_000 + waits, minute: 1), precision: 6);
+    }
 
-        TaskErrors Add(long allErrors, long allWaits, int minute)
+    [Theory]
+    [InlineData("a")] // it has restarted
+    [InlineData("b")]
+    public void TheCompactionsOfASchedulerThatIsGoneHideNoErrors(string next)
+    {
+        var counter = new TaskErrorCounter(null);
+        AddDeletions(counter, 0, 0, minute: 0);
+        AddDeletions(counter, 0, 30_000, minute: 1);
+
+        Assert.Equal(0.02, AddDeletions(counter, 2000, 0, minute: 2, next), precision: 6);
+    }
+
+    /// <returns>The share of failed deletions.</returns>
+    private static double AddDeletions(TaskErrorCounter counter, long errors, long waits, int minute, string host = "a")
+    {
+        var task = new TaskReading(TaskReading.BlobDelete, true, null, null, null, null, null, errors)
         {
-            var task = new TaskReading(TaskReading.BlobDelete, true, null, null, null, null, null, allErrors)
-            {
-                CompactionWaits = allWaits,
-                RecentTries = new(98_000, 2000),
-            };
-            return counter.Add([(new("http://a:9800"), new([task]))], Cluster.Start.AddMinutes(minute));
-        }
+            CompactionWaits = waits,
+            RecentTries = new(98_000, 2000),
+        };
+        var total = counter.Add([(new($"http://{host}:9800"), new([task]))], Cluster.Start.AddMinutes(minute));
+        return total.FailedDeletionShare!.Value;
     }
 
     private static (Uri?, SchedulerReading) Read(string reading) =>
