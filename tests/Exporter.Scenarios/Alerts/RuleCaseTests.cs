@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ClustermgrExporter.Scenarios.Alerts;
 
-/// <summary>Plays rule-cases.txt through the rules for Prometheus.</summary>
+/// <summary>Plays rule-cases.txt through the rules for Prometheus, and through those of the tickets.</summary>
 public sealed class RuleCaseTests
 {
     private static readonly Dictionary<string, string[]> Cases = AlertFiles
@@ -21,11 +21,14 @@ public sealed class RuleCaseTests
     [MemberData(nameof(Names))]
     public void TheSeriesRaiseExactlyTheListedAlerts(string name)
     {
+        var input = Scrape(Cases[name][1..]);
+
         var fired =
-            from alert in Scrape(Cases[name][1..]).Evaluate(Matrix.Rules).Firings
+            from alert in input.Evaluate(Matrix.Rules).Firings.Concat(input.Evaluate(Matrix.Tickets).Firings)
             select $"{alert.Alert} {alert.GetLabel("cluster")} {alert.From.TotalMinutes}-{alert.To.TotalMinutes}";
 
-        Assert.Equal(Cases[name][0].Split("; ").SelectMany(Expand).Order(), fired.Order());
+        var expected = Cases[name][0].Split("; ").SelectMany(Expand);
+        Assert.True(expected.Order().SequenceEqual(fired.Order()), $"{name}: {string.Join("; ", fired.Order())}");
     }
 
     private static InputSeries Scrape(string[] lines)
@@ -39,7 +42,7 @@ public sealed class RuleCaseTests
                 First: Parse(words[0]),
                 Last: Parse(words[1]),
                 Series: series,
-                Value: Parse(words[3]),
+                Value: double.Parse(words[3], CultureInfo.InvariantCulture),
                 Growth: Parse(words[4])
             )
         ).ToList();
@@ -50,7 +53,10 @@ public sealed class RuleCaseTests
                 new("clustermgr_exporter_build_info", "1"),
                 .. from row in rows
                 where row.First <= minute && minute <= row.Last
-                select KeyValuePair.Create(row.Series, $"{row.Value + (minute * row.Growth)}"),
+                select KeyValuePair.Create(
+                    row.Series,
+                    FormattableString.Invariant($"{row.Value + (minute * row.Growth)}")
+                ),
             ]);
         }
         return input;
