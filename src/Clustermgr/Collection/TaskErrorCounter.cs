@@ -8,11 +8,14 @@ namespace Clustermgr.Collection;
 /// <param name="start">The totals from before a reload.</param>
 internal sealed class TaskErrorCounter(TaskErrors? start)
 {
+    /// <summary>Covers the scheduler's recent minutes, its current one, and the time between two readings.</summary>
+    private static readonly TimeSpan Window = TimeSpan.FromMinutes(SchedulerParser.RecentMinutes + 2);
+
     /// <summary>The last reading of each task, by scheduler.</summary>
-    private readonly Dictionary<(Uri? Scheduler, string Task), TaskReading> _last = [];
+    private readonly Dictionary<(Uri? Scheduler, string Task), (TaskReading? Reading, DateTimeOffset At)> _last = [];
 
     /// <summary>The recent failures of blob_delete. The scheduler's counts by minute do not give their cause.</summary>
-    private readonly List<(Uri? Scheduler, DateTimeOffset At, long Errors, long Waits)> _failedDeletions = [];
+    private readonly List<(Uri? Scheduler, DateTimeOffset Since, long Errors, long Waits)> _failedDeletions = [];
 
     /// <summary>The leader that was last read directly. Forwarded readings are its own, until it follows.</summary>
     private Uri? _leader;
@@ -33,8 +36,8 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
             foreach (var task in reading.Tasks)
             {
                 var key = (Scheduler: host ?? _leader, task.Task);
-                var last = _last.GetValueOrDefault(key);
-                _last[key] = task;
+                var (last, lastAt) = _last.GetValueOrDefault(key);
+                _last[key] = (task, at);
                 if (task.Errors is { } errors)
                 {
                     var (added, waits) = (
@@ -46,7 +49,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
                     {
                         var hasRestarted = task.CompactionWaits < last.CompactionWaits;
                         _failedDeletions.RemoveAll(failed => hasRestarted && failed.Scheduler == key.Scheduler);
-                        _failedDeletions.Add((key.Scheduler, at, added, waits));
+                        _failedDeletions.Add((key.Scheduler, lastAt, added, waits));
                     }
                 }
                 if (task.LostBlobErrors is { } lost)
@@ -62,9 +65,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        _failedDeletions.RemoveAll(failed =>
-            failed.Errors + failed.Waits == 0 || (at - failed.At).TotalMinutes > SchedulerParser.RecentMinutes + 1
-        );
+        _failedDeletions.RemoveAll(failed => failed.Errors + failed.Waits == 0 || at - failed.Since > Window);
         var known = _failedDeletions.FindAll(failed =>
             round.Exists(read => (read.Host ?? _leader) == failed.Scheduler)
         );

@@ -48,6 +48,15 @@ public sealed class TaskErrorCounterTests
         Assert.Equal(0.02, AddDeletions(counter, 2000, 0, minute: 2, next), precision: 6);
     }
 
+    [Fact]
+    public void TheCompactionsOfALongGapHideNoErrors()
+    {
+        var counter = new TaskErrorCounter(null);
+        AddDeletions(counter, 0, 0, minute: 0);
+
+        Assert.Equal(0.02, AddDeletions(counter, 2000, 30_000, minute: 60), precision: 6);
+    }
+
     /// <returns>The share of failed deletions.</returns>
     private static double AddDeletions(TaskErrorCounter counter, long errors, long waits, int minute, string host = "a")
     {
