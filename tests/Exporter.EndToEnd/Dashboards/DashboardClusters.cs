@@ -62,6 +62,7 @@ public sealed class DashboardClusters : IAsyncLifetime
             PeerLagging: { for: 5s }
             SchemaDrift: { for: 5s }
             TaskSwitchIneffective: { for: 5s }
+            TaskSwitchUnexpected: { for: 5s }
 
         """;
 
