@@ -8,8 +8,9 @@ namespace Clustermgr.Collection;
 /// <param name="start">The totals from before a reload.</param>
 internal sealed class TaskErrorCounter(TaskErrors? start)
 {
-    /// <summary>Covers the scheduler's recent minutes, its current one, and the time between two readings.</summary>
-    private static readonly TimeSpan Window = TimeSpan.FromMinutes(SchedulerParser.RecentMinutes + 2);
+    /// <summary>The least part of the scheduler's recent failures that the readings cover if none is missing. The
+    /// scheduler counts up to a minute more.</summary>
+    private const double Covered = 0.85;
 
     /// <summary>The last reading of each task, by scheduler.</summary>
     private readonly Dictionary<(Uri? Scheduler, string Task), (TaskReading? Reading, DateTimeOffset At)> _last = [];
@@ -65,12 +66,14 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        _failedDeletions.RemoveAll(failed => failed.Errors + failed.Waits == 0 || at - failed.Since > Window);
+        _failedDeletions.RemoveAll(failed =>
+            failed.Errors + failed.Waits == 0 || (at - failed.Since).TotalMinutes > SchedulerParser.RecentMinutes
+        );
         var known = _failedDeletions.FindAll(failed =>
             round.Exists(read => (read.Host ?? _leader) == failed.Scheduler)
         );
-        // A failure counts as an error, unless it is known to be a wait for a compaction.
-        var failures = Math.Max(tries.Failed, known.Sum(failed => (double)failed.Errors + failed.Waits));
+        // Failures that the readings have missed, as before a start, count as errors.
+        var failures = Math.Max(tries.Failed * Covered, known.Sum(failed => (double)failed.Errors + failed.Waits));
         var share = tries.FailedShare * (1 - (known.Sum(failed => (double)failed.Waits) / Math.Max(failures, 1)));
         return _total = new(byTask, lostBlobs, share, at, isBlobLost, isUnrecovered);
     }

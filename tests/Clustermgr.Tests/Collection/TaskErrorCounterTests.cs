@@ -24,7 +24,8 @@ public sealed class TaskErrorCounterTests
     /// <summary>2% of the tries fail. For a month, compactions were the only cause. Failures from before the
     /// first round may all be errors.</summary>
     [Theory]
-    [InlineData(0, 20, 0.0198)]
+    [InlineData(0, 17, 0.0198)]
+    [InlineData(0, 1800, 0)]
     [InlineData(0, 2000, 0)]
     [InlineData(20, 1980, 0.0002)]
     [InlineData(2000, 0, 0.02)]
@@ -55,6 +56,16 @@ public sealed class TaskErrorCounterTests
         AddDeletions(counter, 0, 0, minute: 0);
 
         Assert.Equal(0.02, AddDeletions(counter, 2000, 30_000, minute: 60), precision: 6);
+    }
+
+    [Fact]
+    public void CompactionsThatTheSchedulerMayHaveForgottenHideNoErrors()
+    {
+        var counter = new TaskErrorCounter(null);
+        AddDeletions(counter, 0, 0, minute: 0);
+        AddDeletions(counter, 0, 30_000, minute: 1);
+
+        Assert.Equal(0.02, AddDeletions(counter, 2000, 30_000, minute: 16), precision: 6);
     }
 
     /// <returns>The share of failed deletions.</returns>

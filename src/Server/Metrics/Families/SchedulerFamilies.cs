@@ -111,8 +111,8 @@ internal static class SchedulerFamilies
         PerCluster(
             "clustermgr_blob_delete_failure_ratio",
             "Share of the tries of blob_delete that failed in the last 15 minutes, over all schedulers.",
-            "/stats: success_per_min and failed_per_min, without waits for a compaction since the last start or "
-                + $"reload. {Absent} Also absent without tries.",
+            "/stats: success_per_min and failed_per_min, without the waits for a compaction that the exporter "
+                + $"saw. {Absent} Also absent without tries.",
             analysis => analysis.Snapshot.Scheduler.Errors?.FailedDeletionShare
         ),
         PerCluster(
