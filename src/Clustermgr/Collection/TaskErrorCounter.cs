@@ -66,16 +66,22 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var tries = deletions.Contains(null)
             ? default
             : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        _failedDeletions.RemoveAll(failed =>
-            failed.Errors + failed.Waits == 0 || (at - failed.Since).TotalMinutes > SchedulerParser.RecentMinutes
-        );
+        var share = tries.FailedShare * (1 - GetShareOfWaits(round, tries.Failed, at));
+        return _total = new(byTask, lostBlobs, share, at, isBlobLost, isUnrecovered);
+    }
+
+    /// <summary>The share of the recently failed deletions that waited for a compaction. Failures that the readings
+    /// have missed, as before a start, count as errors.</summary>
+    private double GetShareOfWaits(List<(Uri? Host, SchedulerReading)> round, double failures, DateTimeOffset now)
+    {
+        var from = now.AddMinutes(-SchedulerParser.RecentMinutes);
+        _failedDeletions.RemoveAll(failed => failed.Since < from);
         var known = _failedDeletions.FindAll(failed =>
             round.Exists(read => (read.Host ?? _leader) == failed.Scheduler)
         );
-        // Failures that the readings have missed, as before a start, count as errors.
-        var failures = Math.Max(tries.Failed * Covered, known.Sum(failed => (double)failed.Errors + failed.Waits));
-        var share = tries.FailedShare * (1 - (known.Sum(failed => (double)failed.Waits) / Math.Max(failures, 1)));
-        return _total = new(byTask, lostBlobs, share, at, isBlobLost, isUnrecovered);
+        var expected = known.Exists(failed => failed.Since < from.AddMinutes(1)) ? failures * Covered : failures;
+        var seen = known.Sum(failed => (double)failed.Errors + failed.Waits);
+        return seen == 0 ? 0 : known.Sum(failed => (double)failed.Waits) / Math.Max(seen, expected);
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>

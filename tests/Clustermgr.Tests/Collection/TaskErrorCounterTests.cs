@@ -24,8 +24,8 @@ public sealed class TaskErrorCounterTests
     /// <summary>2% of the tries fail. For a month, compactions were the only cause. Failures from before the
     /// first round may all be errors.</summary>
     [Theory]
-    [InlineData(0, 17, 0.0198)]
-    [InlineData(0, 1800, 0)]
+    [InlineData(0, 20, 0.0198)]
+    [InlineData(0, 1800, 0.002)]
     [InlineData(0, 2000, 0)]
     [InlineData(20, 1980, 0.0002)]
     [InlineData(2000, 0, 0.02)]
@@ -66,6 +66,16 @@ public sealed class TaskErrorCounterTests
         AddDeletions(counter, 0, 30_000, minute: 1);
 
         Assert.Equal(0.02, AddDeletions(counter, 2000, 30_000, minute: 16), precision: 6);
+    }
+
+    [Fact]
+    public void TheMinuteThatOnlyTheSchedulerStillCountsIsLikeTheOthers()
+    {
+        var counter = new TaskErrorCounter(null);
+
+        var shares = Enumerable.Range(0, 20).Select(minute => AddDeletions(counter, 0, 125 * minute, minute)).ToList();
+
+        Assert.Equal(0, shares[^1]);
     }
 
     /// <returns>The share of failed deletions.</returns>
