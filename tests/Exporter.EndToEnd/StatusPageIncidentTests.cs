@@ -78,10 +78,20 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await Expect(page.Locator("[data-key='cluster prod']")).ToContainTextAsync("DiskBroken");
         await page.GoBackAsync();
 
+        // The history records a fault only when the rules are evaluated.
+        await Eventually.HoldsAsync(
+            ExporterProcess.Patience,
+            "the incident is recorded",
+            async stop =>
+                (await watched.Exporter.TextAsync("/api/v1/incidents", stop)).Contains(
+                    "\"id\"",
+                    StringComparison.Ordinal
+                ),
+            () => null,
+            Ct
+        );
         Assert.True(cluster.Simulated.SetDisk(5, SimulatedDiskStatus.Normal));
-        // The page resolves after a minute, and then the incident closes.
-        var timeout = (float)(3 * ExporterProcess.Patience).TotalMilliseconds;
-        await page.Locator("[data-key=past] a").First.ClickAsync(new() { Timeout = timeout });
+        await page.Locator("[data-key=past] a").First.ClickAsync();
         await Expect(page.Locator(".timeline.past")).ToContainTextAsync("broken");
         await page.Locator(".copy-command").ClickAsync();
         Assert.StartsWith(
