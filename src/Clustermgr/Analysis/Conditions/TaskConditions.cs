@@ -175,11 +175,12 @@ internal static class TaskConditions
     {
         // Without a quorum, only the switches that are off become stale, because the scheduler confirms the others.
         var present = TaskSwitches.GetPresent(snapshot).ToList();
-        var read = present.FindAll(entry => entry.Reading is not null);
         return kind.DecideEach(
-            isKnown: read.Count == present.Count || (read.Count > 0 && snapshot.LinearizableReadUp is true),
-            from entry in read
-            where holds(entry)
+            isKnown: snapshot.LinearizableReadUp is true
+                ? present.Exists(entry => entry.Reading is not null)
+                : present.TrueForAll(entry => entry.Reading is not null),
+            from entry in present
+            where entry.Reading is not null && holds(entry)
             select new Finding(new(Task: entry.Key), text(entry, LabelNames.ToLabel(entry.State)))
         );
     }
