@@ -89,7 +89,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
         this with
         {
             Evaluated = alerts,
-            Tickets = isPreview ? Tickets : Ticket.From(alerts, Tickets, Snapshot.At),
+            Tickets = isPreview ? Tickets : Ticket.From(alerts, Tickets, Snapshot),
         };
 
     private ImmutableArray<Alert> LinkAlerts()
