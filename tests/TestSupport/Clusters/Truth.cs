@@ -25,7 +25,7 @@ internal sealed record Truth(
     [
         new(
             nameof(ConditionKind.MemberDown),
-            state => OfMembers(state, member => member.Listed && (!member.Listening || member.Hung)),
+            state => state.Raft.Members.Select(member => (member.HttpHost, IsDown(member))),
             345,
             150
         ),
@@ -97,10 +97,11 @@ internal sealed record Truth(
             ? state.Raft.Voters.Count(leader.Reaches) - (state.Raft.Voters.Count() / 2) - 1
             : null;
 
-    private static IEnumerable<(string, bool?)> OfMembers(SimulationState state, Predicate<Member> holds) =>
-        state.Raft.Members.Select(member =>
-            (member.HttpHost, member.Faults == MemberFaults.None ? holds(member) : (bool?)null)
-        );
+    /// <summary>A partitioned member answers a central exporter, but not the other sidecars.</summary>
+    private static bool? IsDown(Member member) =>
+        member.Faults != MemberFaults.None || member is { Listening: true, Hung: false, IsolatedAt: not null }
+            ? null
+            : member.Listed && (!member.Listening || member.Hung);
 
     /// <summary>Whether a member can fail requests or block heartbeats. A stopped process on a running host cannot.
     /// </summary>
