@@ -35,13 +35,14 @@ public sealed class ShardTests
             {
                 var page = await exporter.ScrapeUntilAsync(
                     "every cluster of its own is up",
-                    page => page.All("clustermgr_up").Any() && page.All("clustermgr_up").All(up => up.Text == "1"),
+                    page =>
+                        page.All("clustermgr_up").All(up => up.Text == "1")
+                        && $"{page.All("clustermgr_up").DistinctBy(up => up.Label("cluster")).Count()}"
+                            == page.One("clustermgr_exporter_clusters").Text,
                     Ct
                 );
-                var names = page.All("clustermgr_up").Select(up => up.Label("cluster")).Distinct().ToList();
-                polled.AddRange(names);
+                polled.AddRange(page.All("clustermgr_up").Select(up => up.Label("cluster")).Distinct());
                 Assert.Equal("6", page.One("clustermgr_exporter_clusters_configured").Text);
-                Assert.Equal($"{names.Count}", page.One("clustermgr_exporter_clusters").Text);
                 var info = page.One("clustermgr_exporter_shard_info");
                 Assert.Equal((shard, "2"), (info.Label("shard"), info.Label("total_shards")));
             }
