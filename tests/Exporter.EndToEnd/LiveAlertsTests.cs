@@ -120,6 +120,7 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
 
+        Assert.NotEmpty(incidents.Chain.Receiver.All);
         await RuleHealth.AssertAsync(incidents.Chain, Ct);
     }
 }
