@@ -100,6 +100,52 @@ public sealed class MemberHealthTests
         Assert.Empty(Enum.GetValues<RaftStanding>().Except(Rows.Values.Select(row => row.Raft)));
     }
 
+    /// <summary>An HTTP proxy answers alike for a stopped member and for a host that is off. Only a timeout shows that
+    /// the member can block heartbeats.</summary>
+    [Theory]
+    [InlineData(true, Outcome.Timeout, 2, 0, HttpState.Unreachable, true)]
+    [InlineData(true, Outcome.Timeout, 2, 959, HttpState.Unreachable, true)]
+    [InlineData(true, Outcome.Timeout, 2, 960, HttpState.Unreachable, false)]
+    [InlineData(true, Outcome.Timeout, 1, 0, HttpState.Failing, false)]
+    [InlineData(true, Outcome.HttpError, 2, 0, HttpState.Failing, false)]
+    [InlineData(true, Outcome.Refused, 2, 0, HttpState.Refused, false)]
+    [InlineData(false, Outcome.Timeout, 2, 0, HttpState.Failing, false)]
+    public void AMemberBehindAProxyMayBeHungIfItTimesOutAndTheLeaderMissesIt(
+        bool usesProxy,
+        Outcome outcome,
+        int inactiveReadings,
+        int at,
+        HttpState http,
+        bool blocksHeartbeats
+    )
+    {
+        var snapshot = ListedAsInactive(Healthy().Fails(2, outcome), inactiveReadings, at) with
+        {
+            Settings = Rules with { UsesHttpProxy = usesProxy },
+        };
+
+        var health = ClusterAnalysis.FromSnapshot(snapshot).Raft.Members[2];
+
+        Assert.Equal(
+            (http, http == HttpState.Unreachable, blocksHeartbeats),
+            (health.Http, health.MayBeHung, health.BlocksHeartbeats)
+        );
+    }
+
+    /// <summary>In these cases, the exporter has never read the node id of c.</summary>
+    [Theory]
+    [InlineData(Outcome.Refused, new ulong[] { 1, 2 }, true)]
+    [InlineData(Outcome.Timeout, new ulong[] { 1, 2 }, true)]
+    [InlineData(Outcome.Dns, new ulong[] { 1, 2 }, true)]
+    [InlineData(Outcome.Auth, new ulong[] { 1, 2 }, false)]
+    [InlineData(Outcome.Refused, new ulong[] { 1, 2, 3 }, false)]
+    public void AStoppedMemberIsRetiredIfItCanBeNoneOfThePeers(Outcome outcome, ulong[] peers, bool isRetired)
+    {
+        var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, peers)).Says(1, Follower(2, 5, 1)).Fails(2, outcome);
+
+        Assert.Equal(isRetired, ClusterAnalysis.FromSnapshot(snapshot).Raft.Members[2].IsRetired);
+    }
+
     private static ClusterSnapshot Silent(Unresponsiveness how, int inactiveReadings, double at = 0)
     {
         var timeout = new Answer<StatReading>(Outcome.Timeout, null, "", Start, TimeSpan.FromSeconds(3));

@@ -1,0 +1,105 @@
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>The pages about failing clients, and about the causes that page in their place.
+/// <see cref="PagedCluster"/> explains the scripts.</summary>
+public sealed class ClientPagesTests
+{
+    [Theory]
+    [InlineData("30 writes, 120", "")]
+    [InlineData("90 writes, 120", "45 +AllClientsFail requests (Cluster), 195 -AllClientsFail requests")]
+    [InlineData("90 some-writes, 120", "45 +SomeClientsFail requests (Cluster), 180 -SomeClientsFail requests")]
+    [InlineData("60 reads", "45 +AllClientsFail requests (Cluster)")]
+    [InlineData("120 writes=0", "45 +SomeClientsFail requests through access0:9500 (Local)")]
+    [InlineData("120 reads=0", "45 +SomeClientsFail requests through access0:9500 (Local)")]
+    public void RequestsThatKeepFailingPageWithoutACause(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Fact]
+    public void AServiceWithASmallShareOfTheRequestsPagesUntilItRecovers() =>
+        Assert.Equal(
+            "45 +SomeClientsFail requests through access0:9500 (Local), "
+                + "180 -SomeClientsFail requests through access0:9500",
+            PagedCluster.Play("90 some-writes=0, 120", accessServices: 9).Timeline
+        );
+
+    [Theory]
+    [InlineData("90 writes, 180 some-writes", "45 +AllClientsFail requests (Cluster)")]
+    [InlineData("90 writes, 120 writes=0", "45 +AllClientsFail requests (Cluster)")]
+    [InlineData("90 some-writes, 30 writes, 90 some-writes", "45 +SomeClientsFail requests (Cluster)")]
+    [InlineData(
+        "90 some-writes, 120 writes, 90 some-writes",
+        "45 +SomeClientsFail requests (Cluster), 180 +AllClientsFail requests (Cluster), 270 -AllClientsFail requests"
+    )]
+    public void OnlyAnImpactThatGrowsAndLastsPagesAgain(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData("120 down=1 writes, 120", "45 +HostsDown z1 (Cluster), 180 -HostsDown z1")]
+    [InlineData("120 full writes", "45 +OutOfSpace disks_full (Cluster)")]
+    [InlineData("120 hung=121 some-writes", "30 +DiskHung disk 121")]
+    [InlineData("120 frozen=2 writes", "30 +MemberFault b (Cluster)")]
+    [InlineData("180 proxy=0 writes=0", "45 +SomeClientsFail proxies of z0 (Local)")]
+    public void AKnownCausePagesInPlaceOfItsClients(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData("660 down=1 writes", "45 +HostsDown z1 (Cluster), 645 +AllClientsFail requests (Cluster)")]
+    [InlineData(
+        "90 down=1 writes, 120 writes",
+        "45 +HostsDown z1 (Cluster), 150 -HostsDown z1, 180 +AllClientsFail requests (Cluster)"
+    )]
+    [InlineData(
+        "90 hung=121 some-writes, 120 some-writes",
+        "30 +DiskHung disk 121, 150 -DiskHung disk 121, 180 +SomeClientsFail requests (Cluster)"
+    )]
+    public void ClientsPageTooIfTheyOutlastTheirCauseOrTenMinutes(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData("90 full reads", "45 +AllClientsFail requests (Cluster), 75 +OutOfSpace disks_full (Cluster)")]
+    [InlineData(
+        "90 dead=0 writes=1",
+        "45 +AllClientsFail requests (Cluster), 60 +SomeClientsFail access0:9500 (Local)"
+    )]
+    public void AFaultThatCannotExplainTheRequestsDoesNotPostponeTheirPage(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData("30 dead=0, 60", "")]
+    [InlineData("90 dead=0, 75", "60 +SomeClientsFail access0:9500 (Local), 150 -SomeClientsFail access0:9500")]
+    [InlineData(
+        "90 dead, 90 dead=0",
+        "60 +AllClientsFail access0:9500 (Local), 60 +AllClientsFail access1:9500 (Local), "
+            + "150 -AllClientsFail access1:9500"
+    )]
+    public void ADeadAccessServicePagesUnderItsName(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData("45 proxy=0, 60", "")]
+    [InlineData("90 proxy=0, 75", "60 +SomeClientsFail proxies of z0 (Local), 150 -SomeClientsFail proxies of z0")]
+    [InlineData("90 proxy, 90 proxy=0, 75", "60 +AllClientsFail all proxies (Local), 240 -AllClientsFail all proxies")]
+    [InlineData("30 proxy=0, 30, 30 proxy=0, 30, 30 proxy=0", "120 +SomeClientsFail proxies of z0 (Local)")]
+    [InlineData("120 full, 75", "75 +OutOfSpace disks_full (Cluster), 180 -OutOfSpace disks_full")]
+    [InlineData("60 stopped=2 stopped=3, 75", "30 +QuorumDown (Cluster), 120 -QuorumDown")]
+    [InlineData("90 stopped, 75", "60 +QuorumDown (Cluster), 150 -QuorumDown")]
+    [InlineData("60 frozen=2, 75", "30 +MemberFault b (Cluster), 120 -MemberFault b")]
+    [InlineData("60 frozen=2 frozen=3", "30 +QuorumDown (Cluster)")]
+    public void ACausePagesAlsoIfNoRequestsAreMeasured(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData(
+        "90 proxy=0, 90 proxy=0 down=1",
+        "60 +SomeClientsFail proxies of z0 (Local), 165 +HostsDown z1 (Cluster)"
+    )]
+    [InlineData(
+        "90 proxy=0, 60 proxy=0 stopped=2 stopped=3, 75 proxy=0",
+        "60 +SomeClientsFail proxies of z0 (Local), 120 +QuorumDown (Cluster), 210 -QuorumDown"
+    )]
+    [InlineData("90 full, 60 full hung=121", "75 +OutOfSpace disks_full (Cluster), 120 +DiskHung disk 121")]
+    public void ASecondFaultDuringAnOutagePagesToo(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    private static string Play(string script) => PagedCluster.Play(script, accessServices: 2).Timeline;
+}

@@ -1,0 +1,261 @@
+using Clustermgr.Configuration;
+using static ClustermgrExporter.Tests.Support.Cluster;
+
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>Plays faults through the whole analysis, in rounds of 15 s. Each of three IDCs has a proxy, and two racks
+/// of two blobnodes with two disks. Blobnode 12 is the third of z1, at 10.1.1.2, and has the disks 121 and 122.
+/// </summary>
+/// <remarks>A script has phases such as "60 down=1 proxy=0, 120": seconds, and the faults that hold meanwhile. A fault
+/// selects the things whose number begins with its value, so down=1 stops all blobnodes of z1.</remarks>
+internal sealed class PagedCluster
+{
+    private const int Round = 15,
+        WarmUp = 90;
+
+    private static readonly DiskReading[] Disks =
+    [
+        .. from idc in Enumerable.Range(0, 3)
+        from host in Enumerable.Range(0, 4)
+        from disk in Enumerable.Range(1, 2)
+        select new DiskReading(
+            (ulong)((100 * idc) + (10 * host) + disk),
+            $"http://10.1.{idc}.{host}:8889",
+            $"/data{disk}",
+            $"z{idc}",
+            $"r{host / 2}",
+            Readonly: false
+        )
+        {
+            FreeChunks = 100,
+            UsedChunks = 10,
+        },
+    ];
+
+    private static readonly ServiceInstance[] Blobnodes =
+    [
+        .. Disks.Select(disk => new ServiceInstance("BLOBNODE", disk.Host, disk.Idc)).Distinct(),
+    ];
+
+    private static readonly ServiceInstance[] Proxies =
+    [
+        .. Enumerable.Range(0, 3).Select(idc => new ServiceInstance("PROXY", $"http://10.3.{idc}.0:9600", $"z{idc}")),
+    ];
+
+    private readonly ClusterTracker _tracker = new(ClusterMemory.None);
+    private readonly Dictionary<ulong, long> _operations = [];
+    private readonly List<string> _changes = [];
+    private string[] _faults = [];
+    private int _seconds = -WarmUp;
+
+    private PagedCluster(int accessServices, ExporterRole role) =>
+        Analysis = new(
+            Of(
+                new AnalysisSettings(new() { SchedulerInterval = TimeSpan.FromSeconds(30) }) { Role = role },
+                "a",
+                "b",
+                "c"
+            ) with
+            {
+                CodeModes = new([new(CodeMode.Find("EC6P3"), 0, long.MaxValue)]),
+                Access = new([
+                    .. from number in Enumerable.Range(0, accessServices)
+                    select new AccessRecord(new($"http://access{number}:9500"), IsCanary: false)
+                    {
+                        Listing = new([1], []),
+                    },
+                ]),
+            }
+        );
+
+    public ClusterAnalysis Analysis { get; private set; }
+
+    /// <summary>When each page opened, with its scope, and when it resolved.</summary>
+    public string Timeline => string.Join(", ", _changes);
+
+    private DateTimeOffset Now => Start.AddSeconds(_seconds + WarmUp);
+
+    /// <summary>Plays the script after 90 healthy seconds.</summary>
+    public static PagedCluster Play(string script, int accessServices = 0, ExporterRole? role = null)
+    {
+        var cluster = new PagedCluster(accessServices, role ?? new CentralExporter());
+        foreach (var words in $"{WarmUp}, {script}".Split(", ").Select(phase => phase.Split(' ')))
+        {
+            cluster._faults = words[1..];
+            var end = cluster._seconds + int.Parse(words[0], CultureInfo.InvariantCulture);
+            for (; cluster._seconds < end; cluster._seconds += Round)
+            {
+                cluster.Poll();
+            }
+        }
+        return cluster;
+    }
+
+    public static string Name(PageKey key) => $"{key.Kind} {key.Subject}".TrimEnd();
+
+    private void Poll()
+    {
+        var before = Analysis.Paging;
+        var snapshot = ReadAccess(ReadHosts(ReadDisks(ReadMembers(Analysis.Snapshot))));
+        Analysis = _tracker.Advance(Analysis, snapshot with { At = Now });
+        _changes.AddRange([
+            .. from page in Analysis.Paging.Open
+            where !before.IsOpen(page.Key)
+            select $"{_seconds} +{Name(page.Key)}{(page.Scope is { } scope ? $" ({scope})" : "")}",
+            .. from page in before.Open where !Analysis.Paging.IsOpen(page.Key) select $"{_seconds} -{Name(page.Key)}",
+        ]);
+    }
+
+    private bool Has(string fault, string number = "") =>
+        _faults.Any(word =>
+            word.Split('=') is var parts
+            && parts[0] == fault
+            && (parts is [_] || number.StartsWith(parts[1], StringComparison.Ordinal))
+        );
+
+    private bool Has(string fault, DiskReading disk) => Has(fault, $"{disk.Id:000}");
+
+    private bool Has(string fault, ServiceInstance host) =>
+        Has(fault, string.Concat(new Uri(host.Host).Host.Split('.')[2..]));
+
+    private ClusterSnapshot ReadMembers(ClusterSnapshot snapshot)
+    {
+        IdcReading[] idcs =
+        [
+            .. from idc in Disks.GroupBy(disk => disk.Idc)
+            let expired = idc.Count(disk => Has("down", disk) || Has("expired", disk))
+            let broken = idc.Count(disk => Has("broken", disk))
+            let repairing = idc.Count(disk => Has("repairing", disk))
+            select new IdcReading
+            {
+                Idc = idc.Key,
+                Total = idc.Count(),
+                Available = idc.Count() - expired - broken - repairing,
+                Expired = expired,
+                Broken = broken,
+                Repairing = repairing,
+            },
+        ];
+        ulong[] nodes = [1, 2, 3];
+        var hasQuorum = nodes.Count(IsRunning) > 1 && !Has("election");
+        foreach (var node in nodes)
+        {
+            var reading = (
+                node == 1 && hasQuorum
+                    ? Leader(1, 5, [.. nodes.Select(peer => Peer(peer, IsRunning(peer)))])
+                    : Follower(node, 5, hasQuorum ? 1UL : 0)
+            ).WithSpace(idcs);
+            // EC6P3 needs three blobnodes in each IDC.
+            var isFull = Has("full", $"{node}") || idcs.Any(idc => idc.Expired > 2);
+            reading = reading with { Blobnodes = reading.Blobnodes! with { Writable = isFull ? 0 : 400 } };
+            snapshot = snapshot.Apply(
+                (int)node - 1,
+                IsRunning(node) ? Ok(reading, _seconds + WarmUp)
+                    : Has("stopped", $"{node}")
+                        ? new Answer<StatReading>(Outcome.Refused, null, "refused", Now, default)
+                    : new Answer<StatReading>(Outcome.Timeout, null, "timeout", Now, TimeSpan.FromSeconds(3))
+                    {
+                        Unresponsiveness = Has("off", $"{node}")
+                            ? Unresponsiveness.Unreachable
+                            : Unresponsiveness.Hangs,
+                    }
+            );
+        }
+        return snapshot
+            .ApplyQuorum(hasQuorum)
+            .Apply(TaskReading.DiskRepair, new SwitchReading(Has("no-repair") ? "false" : "true"), Now);
+
+        bool IsRunning(ulong node) => !Has("stopped", $"{node}") && !Has("frozen", $"{node}") && !Has("off", $"{node}");
+    }
+
+    private ClusterSnapshot ReadDisks(ClusterSnapshot snapshot)
+    {
+        var normal = Disks
+            .Where(disk => !Has("broken", disk) && !Has("repairing", disk) && !Has("repaired", disk))
+            .ToList();
+        var counters = snapshot.DiskIo;
+        foreach (var host in normal.Where(disk => !Has("down", disk)).GroupBy(disk => disk.Host))
+        {
+            counters = counters.Add(host.Key, host.ToDictionary(disk => disk.Id, Count), Now);
+        }
+        snapshot = snapshot.Apply(new HostChunks(Now, Now).Add(new([.. normal], 0), Now).Complete(Now));
+        snapshot = Has("no-lists")
+            ? snapshot
+            : snapshot.Fold(
+                (DiskState.Broken, List("broken")),
+                (DiskState.Repairing, List("repairing")),
+                (DiskState.Repaired, List("repaired"))
+            );
+        snapshot = Has("no-scheduler")
+            ? snapshot.ApplySchedulerFailure(Outcome.Refused, "refused", Now, leaderAnswers: false)
+            : snapshot with
+            {
+                Scheduler = new() { Outcome = Outcome.Ok, LeaderAnswers = true },
+            };
+        return snapshot with { DiskIo = counters, BrokenShardnodeDisks = [.. List("shardnode").Rows] };
+
+        DiskList List(string fault) => new(Now, [.. Disks.Where(disk => Has(fault, disk))], Truncated: false);
+
+        DiskCounters Count(DiskReading disk)
+        {
+            var isHung = Has("hung", disk);
+            var done = _operations[disk.Id] = _operations.GetValueOrDefault(disk.Id) + (isHung ? 0 : 100);
+            var counted = new DiskCounters();
+            counted.Pools[1] = new(isHung ? done + 1 : done, done, done * 8);
+            return counted;
+        }
+    }
+
+    private ClusterSnapshot ReadHosts(ClusterSnapshot snapshot) =>
+        snapshot
+            .Apply(
+                ServiceRecord.Create(
+                    ServiceRecord.Blobnode,
+                    Blobnodes,
+                    new([.. Blobnodes.Where(host => !Has("down", host) && !Has("expired", host))]),
+                    Now
+                )
+            )
+            .WithProxies(Proxies, proxy => !Has("proxy", proxy), Now)
+            .Probed(
+                Now,
+                [
+                    .. Blobnodes.Select(host => (host.Host, Probe(Has("down", host)))),
+                    .. Proxies.Select(proxy => (proxy.Host, Probe(Has("proxy", proxy)))),
+                ]
+            );
+
+    /// <summary>Each access service gets 100 writes and 100 reads a round.</summary>
+    private ClusterSnapshot ReadAccess(ClusterSnapshot snapshot) =>
+        snapshot with
+        {
+            Access = new([
+                .. from access in snapshot.Access.All
+                let number = access.Url.Host[^1..]
+                let probed = access with
+                {
+                    Probes = access.Probes.Add(new(Probe(Has("dead", number))), [], Now),
+                }
+                let counters = new AccessCounters(
+                    Add(
+                        access.Counters?.Writes,
+                        Has("writes", number) ? 100
+                            : Has("some-writes", number) ? 30
+                            : 0
+                    ),
+                    Add(access.Counters?.Reads, Has("reads", number) ? 100 : 0),
+                    0,
+                    1
+                )
+                {
+                    HasSuccesses = true,
+                }
+                select Has("dead", number) ? probed : probed.Add(counters, Now, Now),
+            ]),
+        };
+
+    private static RequestCount Add(RequestCount? before, int failed) =>
+        new((before?.Succeeded ?? 0) + 100 - failed, (before?.Failed ?? 0) + failed);
+
+    private static ProbeOutcome Probe(bool isDown) => isDown ? ProbeOutcome.Refused : ProbeOutcome.Answers;
+}

@@ -1,0 +1,77 @@
+using Clustermgr.Configuration;
+using static ClustermgrExporter.Tests.Support.Cluster;
+
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>What a sidecar pages for when it cannot see the other members.</summary>
+public sealed class SidecarPagesTests
+{
+    private const string CutOff = "120 off=1 off=2";
+
+    [Theory]
+    [InlineData("", "60 +QuorumDown (Cluster)")]
+    [InlineData(" broken=121", "60 +QuorumDown (Cluster)")]
+    [InlineData(" full=3", "30 +MemberFault c (Local), 60 +QuorumDown (Cluster)")]
+    [InlineData(" hung=121", "30 +DiskHung disk 121, 60 +QuorumDown (Cluster)")]
+    [InlineData(" proxy=0", "60 +QuorumDown (Cluster), 60 +SomeClientsFail proxies of z0 (Local)")]
+    [InlineData(" dead=0", "60 +QuorumDown (Cluster), 60 +SomeClientsFail access0:9500 (Local)")]
+    [InlineData(" writes", "45 +AllClientsFail requests (Cluster), 60 +QuorumDown (Cluster)")]
+    public void ASidecarThatIsCutOffPagesForTheQuorumItsMemberAndWhatItMeasures(string faults, string timeline) =>
+        Assert.Equal(timeline, Play(CutOff + faults).Timeline);
+
+    [Fact]
+    public void ASidecarThatReachesTheHostsOfStoppedMembersDoesNotWaitForAnElection() =>
+        Assert.Equal("30 +QuorumDown (Cluster)", Play("60 stopped=1 stopped=2").Timeline);
+
+    [Fact]
+    public void ASidecarThatIsCutOffSaysWhatItCannotTellApart() =>
+        Assert.Equal(
+            [
+                "The quorum is lost, or the host of c is cut off | Its sidecar cannot reach a, b. "
+                    + "If those members have a leader, restore the network of c. Otherwise bring their hosts back.",
+                "c reaches no majority, and rejects clients | If the other members have a leader, stop it until "
+                    + "connectivity is restored. Otherwise restore the quorum first.",
+            ],
+            Play($"{CutOff} full=3").Analysis.Paging.Open.Select(page => $"{page.Title} | {page.Advice}")
+        );
+
+    [Theory]
+    [InlineData(
+        Outcome.Refused,
+        "QuorumDown Cluster | The quorum is lost, or only c is down | Its sidecar knows no other member. "
+            + "Start the members that are down."
+    )]
+    [InlineData(
+        Outcome.Tls,
+        "QuorumDown Cluster | The certificate check fails for c, so the quorum is unknown | as seen."
+    )]
+    [InlineData(
+        Outcome.Auth,
+        "MonitoringBlind  | c refuses the secret of its sidecar | Give that sidecar auth.secret of clustermgr."
+    )]
+    public void ASidecarWithoutPeersAssumesTheWorstOfItsMember(Outcome outcome, string expected)
+    {
+        var snapshot = Of(Rules with { Role = new LoneSidecar() }, "c").Fails(0, outcome, at: 60, times: 3);
+
+        var page = Assert.Single(new ClusterAnalysis(snapshot, new() { IsOneOffCheck = true }).Paging.Open);
+
+        Assert.Equal(expected, $"{page.Key.Kind} {page.Scope} | {page.Title} | {page.Advice}");
+    }
+
+    [Theory]
+    [InlineData("10.0.0.3:9998", "http://127.0.0.1:9500", "through 10.0.0.3:9500")]
+    [InlineData("c", "http://127.0.0.1:9500", "through c:9500")]
+    [InlineData("c", "http://10.4.0.1:9500", "through 10.4.0.1:9500")]
+    [InlineData(null, "http://127.0.0.1:9500", "through 127.0.0.1:9500")]
+    public void OnlyASidecarNamesALocalAccessServiceAfterItsHost(string? own, string address, string named)
+    {
+        var access = new AccessRecord(new(address), IsCanary: false);
+        var settings = own is null ? Rules : Rules with { Role = new SidecarWithPeers(own) };
+        var snapshot = Of(settings, own ?? "a") with { Access = new([access]) };
+
+        Assert.Equal(named, new SidecarPages(snapshot).NameOwnHost($"through {access.Name}"));
+    }
+
+    private static PagedCluster Play(string script) =>
+        PagedCluster.Play(script, accessServices: 2, new SidecarWithPeers("c"));
+}

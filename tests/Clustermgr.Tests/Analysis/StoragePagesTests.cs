@@ -1,0 +1,85 @@
+using Clustermgr.Configuration;
+
+namespace Clustermgr.Tests.Analysis;
+
+/// <summary>Which disks, hosts and repairs page, and when. <see cref="PagedCluster"/> explains the scripts.</summary>
+public sealed class StoragePagesTests
+{
+    [Theory]
+    [InlineData("30 broken=121, 90", "0 +DiskBroken disk 121, 90 -DiskBroken disk 121")]
+    [InlineData("30 repairing=121", "0 +DiskBroken disk 121")]
+    [InlineData("30 broken=121 broken=131", "0 +DiskBroken disk 121, 0 +DiskBroken disk 131")]
+    [InlineData("30 shardnode=121", "0 +DiskBroken shardnode disk 121")]
+    [InlineData("90 hung=121, 120", "30 +DiskHung disk 121, 150 -DiskHung disk 121")]
+    [InlineData("60 hung=121 hung=131", "30 +DiskHung disk 121, 30 +DiskHung disk 131")]
+    // A hung disk that is then marked broken has paged already.
+    [InlineData("90 hung=121, 120 broken=121", "30 +DiskHung disk 121, 150 -DiskHung disk 121")]
+    public void EachFailedDiskPagesOnce(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("30 broken=12", "0 +DiskBroken disks of 10.1.1.2:8889")]
+    [InlineData("60 hung=12", "30 +DiskHung disks of 10.1.1.2:8889")]
+    [InlineData("90 down=10 down=11", "75 +HostsDown z1/r0 (Cluster)")]
+    [InlineData("90 down=0 down=1", "75 +HostsDown z0 (Cluster), 75 +HostsDown z1 (Cluster)")]
+    [InlineData("90 expired=1", "75 +HostsDown z1 (Cluster)")]
+    [InlineData("90 down=10 down=12", "75 +HostsDown 10.1.1.0:8889 (Cluster), 75 +HostsDown 10.1.1.2:8889 (Cluster)")]
+    public void OnlyAWholeHostRackOrIdcSharesAPage(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("30 broken=12, 30 broken=121", "0 +DiskBroken disks of 10.1.1.2:8889")]
+    [InlineData("90 down=1, 90 down=10 down=11, 75", "75 +HostsDown z1 (Cluster), 240 -HostsDown z1")]
+    public void APartialRecoveryOpensNoNewPage(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("435 down=10", "")]
+    [InlineData(
+        "435 down=00 down=10",
+        "420 +HostsDown 10.1.0.0:8889 (Cluster), 420 +HostsDown 10.1.1.0:8889 (Cluster)"
+    )]
+    [InlineData("780 down=10 no-lists", "765 +HostsDown 10.1.1.0:8889 (Cluster)")]
+    [InlineData(
+        "615 broken=001 broken=101",
+        "0 +DiskBroken disk 1, 0 +DiskBroken disk 101, 600 +DataAtRisk disks of several IDCs"
+    )]
+    [InlineData("615 broken=101 broken=111", "0 +DiskBroken disk 101, 0 +DiskBroken disk 111")]
+    public void LostDisksPageByTheirNumberUnlessTheRiskIsKnownToBeLow(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Fact]
+    public void HostsWhoseHeartbeatsAMemberMayHaveLostDoNotPage() =>
+        Assert.Equal("75 +MemberFault c (Cluster)", PagedCluster.Play("120 expired=1 off=3").Timeline);
+
+    [Theory]
+    [InlineData("915 broken=121 no-repair", "0 +DiskBroken disk 121, 900 +RepairBlocked disk_repair")]
+    [InlineData("135 broken=121 no-scheduler", "0 +DiskBroken disk 121, 120 +RepairBlocked scheduler")]
+    [InlineData("135 repairing=121 no-scheduler", "0 +DiskBroken disk 121, 120 +RepairBlocked scheduler")]
+    [InlineData("135 no-scheduler", "")]
+    public void ABlockedRepairPagesOnlyWhileADiskWaits(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Fact]
+    public void ABrokenDiskPagesByItsCountWhenTheListsCannotBeRead()
+    {
+        var page = Assert.Single(PagedCluster.Play("600 no-lists broken=121").Analysis.Paging.Open);
+
+        Assert.Equal(new(PageKind.DiskBroken, "blobnode disks"), page.Key);
+        Assert.Equal("1 blobnode disk is broken in z1", page.Title);
+        Assert.Equal("Check that the repair begins, and do not pull a disk before it has ended.", page.Advice);
+    }
+
+    [Theory]
+    [InlineData("30 broken=121 broken=131", "Degraded: disk 121 is broken: /data1 on 10.1.1.2:8889", false)]
+    [InlineData("60 hung=12", "Writes at risk: all disks of 10.1.1.2:8889 are hung", true)]
+    [InlineData("90 down=10 down=12", "No client can write: blobnode 10.1.1.0:8889 is down", false)]
+    [InlineData("30 shardnode=121", "Shardnode disk 121 has failed: /data1 on http://10.1.1.2:8889", false)]
+    public void APageNamesOnlyItsOwnDisksOrHosts(string script, string title, bool countsDisks)
+    {
+        var page = PagedCluster.Play(script).Analysis.Paging.Open[0];
+
+        Assert.Equal(title, page.Title);
+        Assert.Equal(countsDisks, page.Advice.Contains("disks of this host are affected", StringComparison.Ordinal));
+    }
+}
