@@ -28,9 +28,8 @@ internal sealed class AccessClient(
 
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(4);
 
-    private static readonly ResponseFormat<AccessStatus> Status = new(
-        "its status has an unexpected format",
-        body => JsonBody.Read(body, AccessStatus.Parse)
+    private static readonly ResponseFormat<AccessStatus> Status = new("its status has an unexpected format", body =>
+        JsonBody.Read(body, AccessStatus.Parse)
     );
 
     private ClientOptions Options => new(url, secret, RequestTimeout, maxSize + MaxAnswerBytes);
@@ -89,9 +88,8 @@ internal sealed class AccessClient(
     /// body.</summary>
     public Task<Answer<StoredBlob>> GetAsync(StoredBlob blob, CancellationToken ct)
     {
-        var format = new ResponseFormat<StoredBlob>(
-            "it returned data that differs from what was written",
-            body => body.Span.SequenceEqual(blob.Data) ? blob : null
+        var format = new ResponseFormat<StoredBlob>("it returned data that differs from what was written", body =>
+            body.Span.SequenceEqual(blob.Data) ? blob : null
         );
         var json = $$"""{"location":{{blob.Location}},"offset":0,"read_size":{{blob.Data.Length}}}""";
         return AskAsync(format, RequestTimeout, stop => Api.GetAsync(CreateJson(json), stop), ct);
@@ -100,9 +98,8 @@ internal sealed class AccessClient(
     /// <summary>Deletes blobs, and returns the blobs that could not be deleted.</summary>
     public Task<Answer<List<StoredBlob>>> DeleteAsync(IReadOnlyCollection<StoredBlob> blobs, CancellationToken ct)
     {
-        var format = new ResponseFormat<List<StoredBlob>>(
-            NoAccess,
-            body => JsonBody.Read(body, answer => StoredBlob.FindFailed(answer, blobs))
+        var format = new ResponseFormat<List<StoredBlob>>(NoAccess, body =>
+            JsonBody.Read(body, answer => StoredBlob.FindFailed(answer, blobs))
         )
         {
             WhenEmpty = [],

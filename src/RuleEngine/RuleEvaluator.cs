@@ -130,8 +130,8 @@ internal class RuleEvaluator(RuleSet rules, SeriesStore store)
         {
             if (!_active.TryGetValue((rule, labels), out var alert))
             {
-                _active[(rule, labels)] = alert =
-                    AdoptRestoredAlert(rule, labels) ?? new(rule, labels, at.MonotonicSeconds);
+                _active[(rule, labels)] = alert = AdoptRestoredAlert(rule, labels)
+                    ?? new(rule, labels, at.MonotonicSeconds);
             }
             alert.Value = value;
             alert.KeepFiringSince = null;
@@ -186,9 +186,8 @@ internal class RuleEvaluator(RuleSet rules, SeriesStore store)
             at,
             ImmutableDictionary<string, string>.Empty
         );
-        return rule.LabelTemplates.Aggregate(
-            labels,
-            (set, label) => set.With(label.Key, AlertTexts.Render(label.Value, context))
+        return rule.LabelTemplates.Aggregate(labels, (set, label) =>
+            set.With(label.Key, AlertTexts.Render(label.Value, context))
         );
     }
 

@@ -10,17 +10,14 @@ public static class ContentActions
 
     /// <summary>Sets a disk's status. Returns false if there is no quorum to commit the change.</summary>
     public static bool SetDisk(this SimulatedCluster cluster, uint disk, SimulatedDiskStatus status) =>
-        cluster.Commit(
-            disk,
-            d =>
+        cluster.Commit(disk, d =>
+        {
+            (d.Status, d.Dropping) = (status, d.Dropping && status is not SimulatedDiskStatus.Dropped);
+            if (status is SimulatedDiskStatus.Repaired or SimulatedDiskStatus.Dropped)
             {
-                (d.Status, d.Dropping) = (status, d.Dropping && status is not SimulatedDiskStatus.Dropped);
-                if (status is SimulatedDiskStatus.Repaired or SimulatedDiskStatus.Dropped)
-                {
-                    cluster.State.Volumes.MoveAll(d, cluster.State.Inventory);
-                }
+                cluster.State.Volumes.MoveAll(d, cluster.State.Inventory);
             }
-        );
+        });
 
     public static void SetDiskUse(this SimulatedCluster cluster, uint disk, double share) =>
         cluster.Update(() =>

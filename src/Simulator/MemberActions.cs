@@ -3,29 +3,21 @@ namespace ClustermgrSimulator;
 public static class MemberActions
 {
     /// <summary>Simulates kill -9: open connections are reset and new ones are refused.</summary>
-    public static void Kill(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateLinks(
-            member,
-            m =>
-            {
-                End(m);
-                cluster.State.Heartbeats.Release(m);
-            }
-        );
+    public static void Kill(this SimulatedCluster cluster, ulong member) => cluster.UpdateLinks(member, m =>
+        {
+            End(m);
+            cluster.State.Heartbeats.Release(m);
+        });
 
     /// <summary>Simulates a power loss of the member's host: connections stay open, and all packets are
     /// dropped.</summary>
-    public static void Vanish(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateLinks(
-            member,
-            m =>
-            {
-                m.Hung = false;
-                cluster.State.Heartbeats.BlockAt(m);
-                End(m);
-                m.Vanished = true;
-            }
-        );
+    public static void Vanish(this SimulatedCluster cluster, ulong member) => cluster.UpdateLinks(member, m =>
+        {
+            m.Hung = false;
+            cluster.State.Heartbeats.BlockAt(m);
+            End(m);
+            m.Vanished = true;
+        });
 
     private static void End(Member member)
     {
@@ -34,60 +26,45 @@ public static class MemberActions
     }
 
     /// <summary>Starts a stopped member. The member opens its HTTP port only once it knows a leader.</summary>
-    public static void Start(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateLinks(
-            member,
-            m =>
+    public static void Start(this SimulatedCluster cluster, ulong member) => cluster.UpdateLinks(member, m =>
+        {
+            if (m.Process != Process.Stopped)
             {
-                if (m.Process != Process.Stopped)
-                {
-                    return;
-                }
-                (m.Process, m.StartedAt, m.Vanished) = (Process.Booting, cluster.State.Now, false);
-                cluster.State.Heartbeats.Release(m);
-                cluster.State.Clock.Schedule(
-                    cluster.Latency.NextDelay(cluster.Options.Timings.Boot),
-                    () =>
-                    {
-                        cluster.State.Raft.Boot(m);
-                        cluster.State.Refresh(m);
-                    }
-                );
+                return;
             }
-        );
+            (m.Process, m.StartedAt, m.Vanished) = (Process.Booting, cluster.State.Now, false);
+            cluster.State.Heartbeats.Release(m);
+            cluster.State.Clock.Schedule(cluster.Latency.NextDelay(cluster.Options.Timings.Boot), () =>
+            {
+                cluster.State.Raft.Boot(m);
+                cluster.State.Refresh(m);
+            });
+        });
 
     /// <summary>Simulates SIGSTOP: the member accepts connections but never responds, which also blocks
     /// heartbeats.</summary>
-    public static void Hang(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateLinks(
-            member,
-            m =>
-            {
-                m.Hung = true;
-                cluster.State.Heartbeats.BlockAt(m);
-            }
-        );
+    public static void Hang(this SimulatedCluster cluster, ulong member) => cluster.UpdateLinks(member, m =>
+        {
+            m.Hung = true;
+            cluster.State.Heartbeats.BlockAt(m);
+        });
 
     /// <summary>Simulates SIGCONT: the member responds to the requests that arrived while it was hung.</summary>
-    public static void Resume(this SimulatedCluster cluster, ulong member) =>
-        cluster.UpdateLinks(
-            member,
-            m =>
+    public static void Resume(this SimulatedCluster cluster, ulong member) => cluster.UpdateLinks(member, m =>
+        {
+            if (!m.Hung)
             {
-                if (!m.Hung)
-                {
-                    return;
-                }
-                // The overdue refresh runs before any heartbeat is processed, so disks look expired until the next one.
-                if (m.RefreshDue)
-                {
-                    cluster.State.Refresh(m);
-                }
-                (m.Hung, m.ResumedAt) = (false, cluster.State.Now);
-                cluster.State.Heartbeats.Release(m);
-                cluster.State.Raft.CatchUp(m);
+                return;
             }
-        );
+            // The overdue refresh runs before any heartbeat is processed, so disks look expired until the next one.
+            if (m.RefreshDue)
+            {
+                cluster.State.Refresh(m);
+            }
+            (m.Hung, m.ResumedAt) = (false, cluster.State.Now);
+            cluster.State.Heartbeats.Release(m);
+            cluster.State.Raft.CatchUp(m);
+        });
 
     /// <summary>Partitions the member from the other members. The exporter can still reach it.</summary>
     public static void Isolate(this SimulatedCluster cluster, ulong member) =>
@@ -105,22 +82,19 @@ public static class MemberActions
         cluster.UpdateLinks(member, m => m.ApartFrom = other);
 
     public static void SetFaults(this SimulatedCluster cluster, ulong member, MemberFaults faults) =>
-        cluster.UpdateMember(
-            member,
-            m =>
+        cluster.UpdateMember(member, m =>
+        {
+            var before = m.Faults;
+            m.Faults = faults;
+            if (faults.BlocksHeartbeats)
             {
-                var before = m.Faults;
-                m.Faults = faults;
-                if (faults.BlocksHeartbeats)
-                {
-                    cluster.State.Heartbeats.BlockAt(m);
-                }
-                else if (before.BlocksHeartbeats && !m.Hung)
-                {
-                    cluster.State.Heartbeats.Release(m);
-                }
+                cluster.State.Heartbeats.BlockAt(m);
             }
-        );
+            else if (before.BlocksHeartbeats && !m.Hung)
+            {
+                cluster.State.Heartbeats.Release(m);
+            }
+        });
 
     public static void SetReadOnly(this SimulatedCluster cluster, ulong member, bool readOnly) =>
         cluster.UpdateMember(member, m => m.ReadOnly = readOnly);
@@ -155,14 +129,11 @@ public static class MemberActions
     }
 
     private static void UpdateLinks(this SimulatedCluster cluster, ulong member, Action<Member> change) =>
-        cluster.UpdateMember(
-            member,
-            m =>
-            {
-                change(m);
-                cluster.State.Raft.OnLinksChanged();
-            }
-        );
+        cluster.UpdateMember(member, m =>
+        {
+            change(m);
+            cluster.State.Raft.OnLinksChanged();
+        });
 
     internal static void UpdateMember(this SimulatedCluster cluster, ulong member, Action<Member> update) =>
         cluster.Update(() =>

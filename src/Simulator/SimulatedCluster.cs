@@ -144,9 +144,8 @@ public sealed class SimulatedCluster : IDisposable
         {
             var wait = StartedAt + afterStart - State.Now;
             // Queue the action as a callback, because external code must run outside the lock.
-            return State.Clock.Schedule(
-                wait > TimeSpan.Zero ? wait : TimeSpan.Zero,
-                () => _callbacks.Add(() => action(this))
+            return State.Clock.Schedule(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, () =>
+                _callbacks.Add(() => action(this))
             );
         });
 

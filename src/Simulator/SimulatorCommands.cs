@@ -11,29 +11,25 @@ public static class SimulatorCommands
     [
         ("kill MEMBER...                kill -9", (c, a) => RunOnMember(c, a, c.Kill, CheckRunning)),
         ("start MEMBER...               start it again", (c, a) => RunOnMember(c, a, c.Start, CheckStopped)),
-        (
-            "hang MEMBER...                SIGSTOP: accepts connections, never responds",
-            (c, a) => RunOnMember(c, a, c.Hang, CheckRunning)
+        ("hang MEMBER...                SIGSTOP: accepts connections, never responds", (c, a) =>
+            RunOnMember(c, a, c.Hang, CheckRunning)
         ),
         ("resume MEMBER...              SIGCONT", (c, a) => RunOnMember(c, a, c.Resume)),
-        (
-            "vanish MEMBER...              its host loses power and becomes unreachable",
-            (c, a) => RunOnMember(c, a, c.Vanish, CheckRunning)
+        ("vanish MEMBER...              its host loses power and becomes unreachable", (c, a) =>
+            RunOnMember(c, a, c.Vanish, CheckRunning)
         ),
         ("isolate MEMBER...             partition it from the other members", (c, a) => RunOnMember(c, a, c.Isolate)),
         ("heal MEMBER...                end the partition", (c, a) => RunOnMember(c, a, c.Heal)),
-        (
-            "transfer MEMBER               hand leadership to it",
-            (c, a) => RunOnMember(c, a, c.TransferLeadership, CheckMayLead)
+        ("transfer MEMBER               hand leadership to it", (c, a) =>
+            RunOnMember(c, a, c.TransferLeadership, CheckMayLead)
         ),
         (
             "fault MEMBER KIND             none, half, garbage, huge, trickle, wrongtypes, missingfields, "
                 + "unknownfields, slow, late, stuck, forward, auth, ignorewrites, cutbefore, cutafter",
             Fault
         ),
-        (
-            "learner                       list a learner that does not run yet",
-            (c, _) => $"done: member {c.AddLearner()}"
+        ("learner                       list a learner that does not run yet", (c, _) =>
+            $"done: member {c.AddLearner()}"
         ),
         ("clock MEMBER SECONDS          set its clock ahead, or behind", Clock),
         ("disk ID STATUS                normal, readonly, broken, repairing, repaired, dropping or dropped", Disk),

@@ -78,10 +78,11 @@ static bool Measure<T>() => !BenchmarkRunner.Run<T>(MicroConfig.Create()).HasCri
 // Runs simulated clusters until Ctrl-C, for an exporter that is started separately, such as under a profiler.
 static async Task HoldFleetAsync(int clusters, CancellationToken ct)
 {
-    await using var fleet = await SimulatedFleet.StartAsync(
-        clusters,
-        "poll_interval: 15s\n",
-        options => options with { SchedulersRun = true }
+    await using var fleet = await SimulatedFleet.StartAsync(clusters, "poll_interval: 15s\n", options =>
+        options with
+        {
+            SchedulersRun = true,
+        }
     );
     Console.WriteLine(
         $"{clusters} clusters of three members are simulated, until Ctrl-C: --config.file={fleet.Config}"

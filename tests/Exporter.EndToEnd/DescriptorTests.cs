@@ -58,13 +58,11 @@ public sealed class DescriptorTests
             var ofMembers = page.Split('\n')
                 .Where(line => !line.Contains("endpoint=\"scheduler\"", StringComparison.Ordinal))
                 .ToList();
-            Assert.DoesNotContain(
-                ofMembers,
-                line =>
-                    (
-                        line.Contains("\"refused\"", StringComparison.Ordinal)
-                        || line.Contains("\"timeout\"", StringComparison.Ordinal)
-                    ) && !line.EndsWith(" 0", StringComparison.Ordinal)
+            Assert.DoesNotContain(ofMembers, line =>
+                (
+                    line.Contains("\"refused\"", StringComparison.Ordinal)
+                    || line.Contains("\"timeout\"", StringComparison.Ordinal)
+                ) && !line.EndsWith(" 0", StringComparison.Ordinal)
             );
         }
         finally

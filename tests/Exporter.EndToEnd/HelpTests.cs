@@ -28,12 +28,10 @@ public sealed partial class HelpTests
                 flags += Flag().Count(line);
             }
             var description = output[..output.IndexOf("\nUsage:", StringComparison.Ordinal)].Split('\n');
-            Assert.DoesNotContain(
-                description.Zip(description.Skip(1)),
-                lines =>
-                    lines is ([_, ..] and var line, [_, ..] and var next)
-                    && !line.Contains("  ", StringComparison.Ordinal)
-                    && $"{line} {next.Split(' ')[0]}".Length <= 100 // a stray line break
+            Assert.DoesNotContain(description.Zip(description.Skip(1)), lines =>
+                lines is ([_, ..] and var line, [_, ..] and var next)
+                && !line.Contains("  ", StringComparison.Ordinal)
+                && $"{line} {next.Split(' ')[0]}".Length <= 100 // a stray line break
             );
             verbs.Add(string.Join(' ', verb));
         }

@@ -78,9 +78,8 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
         AlertChain.Need();
         await incidents.AllEndedAsync().WaitAsync(Ct);
 
-        Assert.DoesNotContain(
-            incidents.Chain.Receiver.All,
-            notification => notification.Alerts.Any(alert => alert.Labels["cluster"] == LiveIncidents.Healthy)
+        Assert.DoesNotContain(incidents.Chain.Receiver.All, notification =>
+            notification.Alerts.Any(alert => alert.Labels["cluster"] == LiveIncidents.Healthy)
         );
         Assert.Empty(
             await incidents.Chain.Prometheus.QueryAsync(
@@ -108,9 +107,8 @@ public sealed class LiveAlertsTests(LiveIncidents incidents) : IClassFixture<Liv
         );
         Assert.True(heard.Count > 1);
         Assert.All(heard, notification => Assert.Equal(["Watchdog"], notification.FiringAlerts));
-        Assert.DoesNotContain(
-            incidents.Chain.Receiver.All,
-            notification => notification.Receiver != AlertChain.Watchdog && notification.Has("Watchdog")
+        Assert.DoesNotContain(incidents.Chain.Receiver.All, notification =>
+            notification.Receiver != AlertChain.Watchdog && notification.Has("Watchdog")
         );
     }
 

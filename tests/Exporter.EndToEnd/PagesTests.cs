@@ -41,9 +41,8 @@ public sealed class PagesTests
         await exporter.ReadyAsync(Ct);
         var timedOut = await exporter.ScrapeAsync(Ct);
         Assert.Equal(["0", "0", "0"], timedOut.All("clustermgr_up").Select(up => up.Text));
-        Assert.All(
-            timedOut.All("clustermgr_polls_total", "endpoint=stat", "outcome=timeout"),
-            polls => Assert.Equal("1", polls.Text)
+        Assert.All(timedOut.All("clustermgr_polls_total", "endpoint=stat", "outcome=timeout"), polls =>
+            Assert.Equal("1", polls.Text)
         );
     }
 
@@ -147,9 +146,8 @@ public sealed class PagesTests
         Assert.Equal("<img src=x onerror=alert(2)>", page.All("clustermgr_disk_info").Single().Label("idc"));
         Assert.Contains(page.All("clustermgr_disks_registered"), disks => disks.Label("idc") == "z\"1\\\n");
         // A newline in a name must not inject a line into the log.
-        Assert.All(
-            exporter.Child.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries),
-            line => Assert.StartsWith("ts=", line, StringComparison.Ordinal)
+        Assert.All(exporter.Child.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries), line =>
+            Assert.StartsWith("ts=", line, StringComparison.Ordinal)
         );
     }
 

@@ -75,10 +75,8 @@ public sealed class RealClusterTests
             await cluster.TypeAsync($"broken {disks[1]}", Ct);
             await WaitForDiskAsync(exporter, disks[1], disk => (int)disk["total"]! > 0);
             await cluster.TypeAsync("switch disk_repair false", Ct);
-            await WaitForDiskAsync(
-                exporter,
-                disks[1],
-                disk => ((string?)disk["outlook"])!.Contains("disk_repair", default) && !HasTimeEstimate(disk)
+            await WaitForDiskAsync(exporter, disks[1], disk =>
+                ((string?)disk["outlook"])!.Contains("disk_repair", default) && !HasTimeEstimate(disk)
             );
             await cluster.TypeAsync("switch disk_repair true", Ct);
             await WaitForMetricAsync(

@@ -56,26 +56,22 @@ public abstract class RuleEngineTests(string engine, bool hasExternalCluster)
                 .Select(page => $"{page.Name} {page.Labels["cubefs_cluster"]}")
                 .Order()
         );
-        Assert.All(
-            pages,
-            page =>
-            {
-                var (text, name) = (page.Annotations, page.Labels["cubefs_cluster"]);
-                Assert.Matches($"^{name}: [A-Z].*: ", text["summary"]);
-                Assert.Matches(page.Name == "QuorumDown" ? "Start clustermgr on" : "disk 5", text["description"]);
-                Assert.Matches(
-                    $"^http.*runbooks.md.cluster={name}#clustermgr(quorumdown|diskbroken)$",
-                    text["runbook_url"]
-                );
-                Assert.EndsWith($"/?cluster={name}", text["dashboard_url"], StringComparison.Ordinal);
-                Assert.Contains($"--cluster={name}", text["command"], StringComparison.Ordinal);
-            }
-        );
+        Assert.All(pages, page =>
+        {
+            var (text, name) = (page.Annotations, page.Labels["cubefs_cluster"]);
+            Assert.Matches($"^{name}: [A-Z].*: ", text["summary"]);
+            Assert.Matches(page.Name == "QuorumDown" ? "Start clustermgr on" : "disk 5", text["description"]);
+            Assert.Matches(
+                $"^http.*runbooks.md.cluster={name}#clustermgr(quorumdown|diskbroken)$",
+                text["runbook_url"]
+            );
+            Assert.EndsWith($"/?cluster={name}", text["dashboard_url"], StringComparison.Ordinal);
+            Assert.Contains($"--cluster={name}", text["command"], StringComparison.Ordinal);
+        });
 
         void Run(string members, string disk) =>
-            Array.ForEach(
-                clusters,
-                cluster => SimulatorCommands.Execute(cluster.Local.Simulated, cluster.Name == "c" ? disk : members)
+            Array.ForEach(clusters, cluster =>
+                SimulatorCommands.Execute(cluster.Local.Simulated, cluster.Name == "c" ? disk : members)
             );
 
         IEnumerable<NotifiedAlert> GetPages() =>

@@ -109,9 +109,8 @@ public sealed class ScrapeConventionsTests(Chromium chromium)
             }
         }
         var codes = await Task.WhenAll(sent);
-        Assert.All(
-            codes,
-            code => Assert.True(code is HttpStatusCode.Unauthorized or HttpStatusCode.TooManyRequests, $"{code}")
+        Assert.All(codes, code =>
+            Assert.True(code is HttpStatusCode.Unauthorized or HttpStatusCode.TooManyRequests, $"{code}")
         );
         // No scrape may have failed, although the wrong passwords came from the same IP address as Prometheus.
         Assert.Equal(1, await prometheus.ValueAsync("min_over_time(up[20s])", Ct));

@@ -36,9 +36,8 @@ public sealed class SecretTests
         );
 
         Assert.All(page.All("clustermgr_up"), member => Assert.Equal(up, member.Text));
-        Assert.All(
-            page.All("clustermgr_polls_total", "endpoint=stat", $"outcome={outcome}"),
-            polls => Assert.NotEqual("0", polls.Text)
+        Assert.All(page.All("clustermgr_polls_total", "endpoint=stat", $"outcome={outcome}"), polls =>
+            Assert.NotEqual("0", polls.Text)
         );
         var seen = string.Join(
             '\n',

@@ -20,9 +20,8 @@ public sealed class ShippedProgramTests
             .Where(line => line.Contains('/'))
             .Select(Path.GetFileName)
             .ToHashSet();
-        Assert.DoesNotContain(
-            mapped,
-            file => file!.EndsWith(".dll", StringComparison.Ordinal) || file is "libcoreclr.so" or "libclrjit.so"
+        Assert.DoesNotContain(mapped, file =>
+            file!.EndsWith(".dll", StringComparison.Ordinal) || file is "libcoreclr.so" or "libclrjit.so"
         );
         Assert.Contains(Path.GetFileName(ProgramUnderTest.Published), mapped);
     }
@@ -33,9 +32,8 @@ public sealed class ShippedProgramTests
         NeedNative();
         await using var demo = await ExporterProcess.StartAsync(["demo"], Ct);
 
-        Assert.DoesNotContain(
-            await File.ReadAllLinesAsync("/proc/net/unix", Ct),
-            line => line.Contains($"dotnet-diagnostic-{demo.Child.Id}-", StringComparison.Ordinal)
+        Assert.DoesNotContain(await File.ReadAllLinesAsync("/proc/net/unix", Ct), line =>
+            line.Contains($"dotnet-diagnostic-{demo.Child.Id}-", StringComparison.Ordinal)
         );
         Assert.Empty(Directory.GetFiles(Path.GetTempPath(), $"dotnet-diagnostic-{demo.Child.Id}-*"));
     }
@@ -53,9 +51,8 @@ public sealed class ShippedProgramTests
             Assert.NotEmpty(await exporter.TextAsync(path, Ct));
         }
 
-        Assert.DoesNotContain(
-            await File.ReadAllLinesAsync($"/proc/{exporter.Child.Id}/maps", Ct),
-            line => line.Contains("libcrypto", StringComparison.Ordinal)
+        Assert.DoesNotContain(await File.ReadAllLinesAsync($"/proc/{exporter.Child.Id}/maps", Ct), line =>
+            line.Contains("libcrypto", StringComparison.Ordinal)
         );
     }
 

@@ -33,21 +33,18 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
         var page = opened.Page;
-        await page.RouteAsync(
-            "**/?q=prod-",
-            async route =>
-            {
-                var response = await route.FetchAsync();
-                var html = await response.TextAsync();
-                const string List = "<div class=\"list\"";
-                var body = html.Replace(
-                    List,
-                    $"<p class=\"notice\" id=\"added\">Look.</p>\n{List}",
-                    StringComparison.Ordinal
-                );
-                await route.FulfillAsync(new() { Response = response, Body = body });
-            }
-        );
+        await page.RouteAsync("**/?q=prod-", async route =>
+        {
+            var response = await route.FetchAsync();
+            var html = await response.TextAsync();
+            const string List = "<div class=\"list\"";
+            var body = html.Replace(
+                List,
+                $"<p class=\"notice\" id=\"added\">Look.</p>\n{List}",
+                StringComparison.Ordinal
+            );
+            await route.FulfillAsync(new() { Response = response, Body = body });
+        });
 
         await page.Keyboard.PressAsync("/");
         await page.Keyboard.TypeAsync("prod-");
@@ -210,14 +207,11 @@ public sealed class StatusPageListTests(StatusPageListTests.ThousandClusterFixtu
         await using var opened = await chromium.OpenAsync(thousand.Root);
         await opened.GoAsync("?q=prod");
         var held = new TaskCompletionSource();
-        await opened.Page.RouteAsync(
-            "**/?cluster=prod-disk",
-            async route =>
-            {
-                await held.Task;
-                await route.ContinueAsync();
-            }
-        );
+        await opened.Page.RouteAsync("**/?cluster=prod-disk", async route =>
+        {
+            await held.Task;
+            await route.ContinueAsync();
+        });
         await opened.Page.GetByRole(AriaRole.Link, new() { Name = "prod-disk" }).ClickAsync();
         await opened.Page.Locator("#q").PressSequentiallyAsync("-d");
         await Task.Delay(TimeSpan.FromSeconds(1), Ct);

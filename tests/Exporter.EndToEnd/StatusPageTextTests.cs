@@ -47,18 +47,14 @@ public sealed class StatusPageTextTests(Chromium chromium)
         await using var watched = await WatchedClusters.StartAsync([("prod", cluster)], Ct);
         await using var opened = await chromium.OpenAsync(watched.Root);
         await opened.GoAsync("");
-        await opened.Page.RouteAsync(
-            $"{watched.Root}",
-            route =>
-                route.FulfillAsync(
-                    new()
-                    {
-                        Status = status,
-                        ContentType = "text/html",
-                        Body = "<!doctype html><main id=status>Log in<img src=x></main>",
-                    }
-                )
-        );
+        await opened.Page.RouteAsync($"{watched.Root}", route => route.FulfillAsync(
+                new()
+                {
+                    Status = status,
+                    ContentType = "text/html",
+                    Body = "<!doctype html><main id=status>Log in<img src=x></main>",
+                }
+            ));
 
         await Assertions.Expect(opened.Page.Locator(".lost")).ToContainTextAsync(told);
 

@@ -111,9 +111,8 @@ public sealed partial class StatusWatchTests
         watch.Signal(PosixSignal.SIGINT);
 
         Assert.Equal(0, await watch.EndAsync(ExporterProcess.Patience, Ct));
-        Assert.All(
-            watch.Output.TrimEnd('\n').Split('\n'),
-            line => Assert.Equal("healthy", (string?)JsonNode.Parse(line)!["clusters"]![0]!["verdict"])
+        Assert.All(watch.Output.TrimEnd('\n').Split('\n'), line =>
+            Assert.Equal("healthy", (string?)JsonNode.Parse(line)!["clusters"]![0]!["verdict"])
         );
     }
 

@@ -28,9 +28,8 @@ public sealed class AccessCollector(
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var (began, lists) = (clock.Now, _round++ % ListingRounds == 0);
-        var read = await budget.RunAsync(
-            [.. state.Snapshot.Access.All],
-            (AccessRecord access) => ReadAsync(access, began, lists, ct)
+        var read = await budget.RunAsync([.. state.Snapshot.Access.All], (AccessRecord access) =>
+            ReadAsync(access, began, lists, ct)
         );
         state.Apply(before => before with { At = clock.Now, Access = before.Access with { All = [.. read] } });
         return true;
@@ -89,9 +88,9 @@ public sealed class AccessCollector(
         return access.Add(counters, at, state.Snapshot.ToWallClock(at)) with
         {
             Probes = access.Probes.Add(new(ProbeOutcome.Answers), [], clock.Now),
-            Listing =
-                (listsClusters || access.Listing is null ? await reader.ReadAccessListingAsync(access.Url, ct) : null)
-                ?? access.Listing,
+            Listing = (
+                listsClusters || access.Listing is null ? await reader.ReadAccessListingAsync(access.Url, ct) : null
+            ) ?? access.Listing,
         };
     }
 }

@@ -27,10 +27,8 @@ public sealed class DiskCollector(ClusterCollector cluster)
         var kinds = DiskStates.Listed;
         foreach (var kind in kinds)
         {
-            var (outcome, list) = await DiskListReader.ReadAsync(
-                kind,
-                round,
-                (client, from) => client.ListDisksAsync(kind, from, ct)
+            var (outcome, list) = await DiskListReader.ReadAsync(kind, round, (client, from) =>
+                client.ListDisksAsync(kind, from, ct)
             );
             if (list is not null)
             {

@@ -14,10 +14,8 @@ public sealed class DiskQueries(ClusterCollector cluster)
         var round = CreateRound();
         foreach (var kind in (DiskState[])[DiskState.Normal, DiskState.Broken, DiskState.Repairing, DiskState.Repaired])
         {
-            var (_, list) = await DiskListReader.ReadAsync(
-                kind,
-                round,
-                (client, from) => client.ListShardnodeDisksAsync(kind, from, ct)
+            var (_, list) = await DiskListReader.ReadAsync(kind, round, (client, from) =>
+                client.ListShardnodeDisksAsync(kind, from, ct)
             );
             if (list is not { Truncated: false })
             {

@@ -202,10 +202,8 @@ public sealed class ProbeCollector(
         var (snapshot, now) = (state.Snapshot, clock.Now);
         var results = await budget.RunAsync(hosts, host => ProbeAsync(host, now, ct));
         return Apply(
-            hosts.Zip(
-                results,
-                (host, result) =>
-                    (host, result is null ? ProbeHistory.None : snapshot.AddProbe(host, result, clock.Now))
+            hosts.Zip(results, (host, result) =>
+                (host, result is null ? ProbeHistory.None : snapshot.AddProbe(host, result, clock.Now))
             )
         );
     }

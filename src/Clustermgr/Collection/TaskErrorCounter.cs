@@ -29,8 +29,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
         var (byTask, lostBlobs, isBlobLost) = (_total?.ByTask ?? [], _total?.LostBlobs, false);
         var isUnrecovered = false;
         List<RequestCount?> deletions = [];
-        _leader =
-            round.Find(read => read.Reading.IsFromLeader).Host
+        _leader = round.Find(read => read.Reading.IsFromLeader).Host
             ?? (round.Exists(read => read.Host == _leader) ? null : _leader);
         foreach (var (host, reading) in round)
         {

@@ -113,10 +113,8 @@ public sealed class VolumeCollector(ClusterCollector cluster)
                 var isDistorted =
                     share == ScanShare.Background && analysis.Raft.AreHeartbeatsUnreliable(cluster.Clock.Now);
                 var needsUnits = units || isDistorted || !analysis.Storage.DiskMap.AreAllHealthy;
-                var answer = await cluster.AskAsync(
-                    member,
-                    Endpoint.Volumes,
-                    client => client.ListVolumesAsync(marker, needsUnits, ct)
+                var answer = await cluster.AskAsync(member, Endpoint.Volumes, client =>
+                    client.ListVolumesAsync(marker, needsUnits, ct)
                 );
                 if (answer.Value is not { } batch)
                 {

@@ -149,9 +149,12 @@ public static class SnapshotUpdates
             ],
             Switches =
             [
-                .. before.Switches.Zip(
-                    initial.Switches,
-                    (entry, anew) => entry with { Expected = anew.Expected, AnsweredAt = null }
+                .. before.Switches.Zip(initial.Switches, (entry, anew) =>
+                    entry with
+                    {
+                        Expected = anew.Expected,
+                        AnsweredAt = null,
+                    }
                 ),
             ],
             Scheduler = settings.SchedulerInterval > TimeSpan.Zero ? before.Scheduler : SchedulerRecord.None,

@@ -24,9 +24,8 @@ internal sealed class AlertRoute(YamlNode node, AlertRoute? parent = null)
     public ImmutableArray<string> ActiveIntervals => node.GetTexts("active_time_intervals");
 
     public List<AlertRoute> Children =>
-        LazyInitializer.EnsureInitialized(
-            ref field,
-            () => [.. (node.Find("routes")?.Items ?? []).Select(child => new AlertRoute(child, this))]
+        LazyInitializer.EnsureInitialized(ref field, () =>
+            [.. (node.Find("routes")?.Items ?? []).Select(child => new AlertRoute(child, this))]
         );
 
     private bool Continues => node.Find("continue")?.Text == "true";

@@ -69,19 +69,13 @@ internal sealed class CliCommand : Command
         string description,
         Func<FlagValues, string> format,
         params Symbol[] symbols
-    ) =>
-        new(
-            name,
-            description,
-            symbols,
-            (values, session) =>
+    ) => new(name, description, symbols, (values, session) =>
+        {
+            var text = format(values);
+            return _ =>
             {
-                var text = format(values);
-                return _ =>
-                {
-                    session.Out.Write(text);
-                    return Task.FromResult(ExitCodes.Done);
-                };
-            }
-        );
+                session.Out.Write(text);
+                return Task.FromResult(ExitCodes.Done);
+            };
+        });
 }

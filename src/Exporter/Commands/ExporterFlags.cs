@@ -63,8 +63,7 @@ internal sealed class ExporterFlags(
             return null;
         }
 
-        var address =
-            values.Read<ExporterAddress>(_url, ExporterAddress.Parse)
+        var address = values.Read<ExporterAddress>(_url, ExporterAddress.Parse)
             ?? (fallback is null ? null : ExporterAddress.Parse(fallback.AbsoluteUri, out _));
         return address is null ? null : address with { Login = login, Tls = trusted, Tenant = tenant };
     }

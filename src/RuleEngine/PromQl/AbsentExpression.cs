@@ -15,9 +15,8 @@ internal sealed class AbsentExpression(Expression operand) : Expression
                 new(
                     ((operand as Selector)?.Matchers ?? [])
                         .Where(matcher => matcher.Value is not null)
-                        .Aggregate(
-                            at.Store.Labels.Empty,
-                            static (labels, matcher) => labels.With(matcher.Label, matcher.Value!)
+                        .Aggregate(at.Store.Labels.Empty, static (labels, matcher) =>
+                            labels.With(matcher.Label, matcher.Value!)
                         ),
                     1
                 ),

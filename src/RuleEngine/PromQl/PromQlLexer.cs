@@ -33,18 +33,13 @@ internal static partial class PromQlLexer
         : GoDuration.ParseSeconds(text) is { } seconds ? new(TokenKind.Duration, text, seconds)
         : throw new FormatException($"{text} is not a duration");
 
-    private static string Unescape(string text) =>
-        Escape.Replace(
-            text,
-            static escape =>
-                escape.Value[1] switch
-                {
-                    'n' => "\n",
-                    't' => "\t",
-                    'r' => "\r",
-                    var other => $"{other}",
-                }
-        );
+    private static string Unescape(string text) => Escape.Replace(text, static escape => escape.Value[1] switch
+            {
+                'n' => "\n",
+                't' => "\t",
+                'r' => "\r",
+                var other => $"{other}",
+            });
 
     /// <summary>Matches a blank, a word, a text, a symbol, or a number or duration.</summary>
     [GeneratedRegex(

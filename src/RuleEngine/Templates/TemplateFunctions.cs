@@ -148,32 +148,28 @@ internal static partial class TemplateFunctions
     private static string Format(string format, object?[] values)
     {
         var next = 0;
-        return CliCommand.Replace(
-            format,
-            verb =>
+        return CliCommand.Replace(format, verb =>
+        {
+            var (flags, width) = (verb.Groups["flags"].Value, Parse(verb.Groups["width"].Value));
+            var digits = verb.Groups["digits"] is { Success: true } given ? Parse(given.Value) : (int?)null;
+            var letter = verb.Groups["letter"].Value;
+            if (letter is "" or "%")
             {
-                var (flags, width) = (verb.Groups["flags"].Value, Parse(verb.Groups["width"].Value));
-                var digits = verb.Groups["digits"] is { Success: true } given ? Parse(given.Value) : (int?)null;
-                var letter = verb.Groups["letter"].Value;
-                if (letter is "" or "%")
-                {
-                    return letter == "%" ? "%" : throw new FormatException("printf has an incomplete format specifier");
-                }
-                var value =
-                    next < values.Length ? values[next++] : throw new FormatException("printf has too few values");
-                var text = (letter, value) switch
-                {
-                    ("q", string quoted) => GoText.Quote(quoted),
-                    ("f", double number) => GoText.FormatFixed(number, digits ?? 6),
-                    ("e", double number) => GoText.FormatExponent(number, digits ?? 6),
-                    ("g" or "v", double number) when digits is { } most => GoText.FormatSignificant(number, most),
-                    ("s", string whole) when digits < whole.Length => whole[..digits.Value],
-                    ("s" or "v" or "g", _) => Print(value),
-                    _ => throw new FormatException($"printf knows no %{letter} here"),
-                };
-                return GoText.Pad(text, flags, width, isNumber: value is double);
+                return letter == "%" ? "%" : throw new FormatException("printf has an incomplete format specifier");
             }
-        );
+            var value = next < values.Length ? values[next++] : throw new FormatException("printf has too few values");
+            var text = (letter, value) switch
+            {
+                ("q", string quoted) => GoText.Quote(quoted),
+                ("f", double number) => GoText.FormatFixed(number, digits ?? 6),
+                ("e", double number) => GoText.FormatExponent(number, digits ?? 6),
+                ("g" or "v", double number) when digits is { } most => GoText.FormatSignificant(number, most),
+                ("s", string whole) when digits < whole.Length => whole[..digits.Value],
+                ("s" or "v" or "g", _) => Print(value),
+                _ => throw new FormatException($"printf knows no %{letter} here"),
+            };
+            return GoText.Pad(text, flags, width, isNumber: value is double);
+        });
     }
 
     [GeneratedRegex(

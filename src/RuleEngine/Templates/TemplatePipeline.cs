@@ -136,21 +136,17 @@ internal sealed partial class TemplatePipeline(List<List<object>> commands)
     /// itself.</summary>
     private static object? GetFields(object? value, string path) =>
         path.Split('.', StringSplitOptions.RemoveEmptyEntries)
-            .Aggregate(
-                value,
-                (parent, field) =>
-                    (parent, field) switch
-                    {
-                        (IReadOnlyDictionary<string, string> labels, _) => labels.GetValueOrDefault(field, ""),
-                        (QueryRow row, "Labels") => row.Labels,
-                        (QueryRow row, "Value") => row.Value,
-                        (TemplateContext alert, "Labels") => alert.Labels,
-                        (TemplateContext alert, "Value") => alert.Value,
-                        (TemplateContext alert, "ExternalLabels") => alert.ExternalLabels,
-                        (TemplateContext alert, "ExternalURL") => alert.ExternalUrl,
-                        _ => throw new FormatException($"{path} is not supported by the exporter"),
-                    }
-            );
+            .Aggregate(value, (parent, field) => (parent, field) switch
+                {
+                    (IReadOnlyDictionary<string, string> labels, _) => labels.GetValueOrDefault(field, ""),
+                    (QueryRow row, "Labels") => row.Labels,
+                    (QueryRow row, "Value") => row.Value,
+                    (TemplateContext alert, "Labels") => alert.Labels,
+                    (TemplateContext alert, "Value") => alert.Value,
+                    (TemplateContext alert, "ExternalLabels") => alert.ExternalLabels,
+                    (TemplateContext alert, "ExternalURL") => alert.ExternalUrl,
+                    _ => throw new FormatException($"{path} is not supported by the exporter"),
+                });
 
     [GeneratedRegex(@"^\s*(?<name>\$\w+)(?:\s*,\s*(?<name>\$\w+))?\s*:?=")]
     private static partial Regex Assignment { get; }

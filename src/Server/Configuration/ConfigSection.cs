@@ -142,60 +142,45 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
     /// <summary>Reads an http or https URL. Returns null if the key is absent or the URL is invalid.</summary>
     /// <param name="secret">Hides the value in messages, for URLs whose path may be a password.</param>
     public Uri? HttpUrl(string key, string example, bool secret = false) =>
-        Parse(
-            key,
-            (string text, out string error) =>
-            {
-                var url = text.Contains('@') ? null : WebUrl.Parse(text);
-                var shown = secret ? "" : $"{Quoted.From(text)} ";
-                error =
-                    url is not null ? ""
-                    : text.Contains('@') ? "holds user information (an @), which is shown to people; remove it"
-                    : $"{shown}is not an http or https URL; write one such as {example}";
-                return url;
-            }
-        );
+        Parse(key, (string text, out string error) =>
+        {
+            var url = text.Contains('@') ? null : WebUrl.Parse(text);
+            var shown = secret ? "" : $"{Quoted.From(text)} ";
+            error =
+                url is not null ? ""
+                : text.Contains('@') ? "holds user information (an @), which is shown to people; remove it"
+                : $"{shown}is not an http or https URL; write one such as {example}";
+            return url;
+        });
 
     /// <param name="advice">The error text that follows an invalid value.</param>
-    public int? Number(string key, int min, int max, string advice) =>
-        Parse<int?>(
-            key,
-            (text, out error) =>
-            {
-                var isValid =
-                    int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                    && number >= min
-                    && number <= max;
-                error = isValid ? "" : $"{Quoted.From(text)} {advice}";
-                return number;
-            }
-        );
+    public int? Number(string key, int min, int max, string advice) => Parse<int?>(key, (text, out error) =>
+        {
+            var isValid =
+                int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                && number >= min
+                && number <= max;
+            error = isValid ? "" : $"{Quoted.From(text)} {advice}";
+            return number;
+        });
 
     public TimeSpan? Duration(string key) => Parse<TimeSpan?>(key, DurationText.Parse);
 
     /// <summary>Reads a duration that may also be 0, which disables the feature.</summary>
-    public TimeSpan? DurationOrOff(string key) =>
-        Parse<TimeSpan?>(
-            key,
-            static (string text, out string error) =>
-            {
-                error = "";
-                return IsZero(text) ? TimeSpan.Zero : DurationText.Parse(text, out error);
-            }
-        );
+    public TimeSpan? DurationOrOff(string key) => Parse<TimeSpan?>(key, static (string text, out string error) =>
+        {
+            error = "";
+            return IsZero(text) ? TimeSpan.Zero : DurationText.Parse(text, out error);
+        });
 
     public static bool IsZero(string text) => text == "0" || DurationText.ParseUnbounded(text) == TimeSpan.Zero;
 
-    public bool? Flag(string key) =>
-        Parse<bool?>(
-            key,
-            static (string text, out string error) =>
-            {
-                // bool.TryParse ignores case, so it accepts YAML's true, True and TRUE.
-                error = bool.TryParse(text, out var flag) ? "" : $"is {Quoted.From(text)}; write true or false";
-                return flag;
-            }
-        );
+    public bool? Flag(string key) => Parse<bool?>(key, static (string text, out string error) =>
+        {
+            // bool.TryParse ignores case, so it accepts YAML's true, True and TRUE.
+            error = bool.TryParse(text, out var flag) ? "" : $"is {Quoted.From(text)}; write true or false";
+            return flag;
+        });
 
     public string? Name(string key)
     {

@@ -34,17 +34,15 @@ internal static class RootReader
             ProbeInterval = top.DurationOrOff("probe_interval") ?? config.ProbeInterval,
             DiskHealthInterval = top.DurationOrOff("disk_health_interval") ?? config.DiskHealthInterval,
             VolumeScanInterval = top.Parse<TimeSpan?>("volume_scan_interval", ParseVolumeScanInterval) ?? TimeSpan.Zero,
-            StaleAfter =
-                top.Number("stale_after", 1, 100, "must be a number of failed polls from 1 to 100, such as 3")
+            StaleAfter = top.Number("stale_after", 1, 100, "must be a number of failed polls from 1 to 100, such as 3")
                 ?? config.StaleAfter,
             MaxBodyBytes = top.Parse<int?>("max_body_bytes", ByteSizeText.Parse) ?? config.MaxBodyBytes,
             DnsServers = top.ParseEach("dns_servers", ParseDnsServer),
             Paging = PagingReader.Read(top),
             Links = ReadLinks(top),
             RuleSettings = RulesReader.ReadSettings(top),
-            Rules = top.Parse(
-                "rules_file",
-                (string path, out string error) => RulesReader.Read(path, context.Folder, out error)
+            Rules = top.Parse("rules_file", (string path, out string error) =>
+                RulesReader.Read(path, context.Folder, out error)
             ),
             PageSeverities = top.Has("page_severities") ? top.Texts("page_severities") : config.PageSeverities,
         };

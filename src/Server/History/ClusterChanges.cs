@@ -178,8 +178,7 @@ internal static class ClusterChanges
 
     private static Message FormatName(ClusterSnapshot snapshot, ulong node)
     {
-        var name =
-            snapshot.Members.FirstOrDefault(member => member.NodeId == node)?.Name
+        var name = snapshot.Members.FirstOrDefault(member => member.NodeId == node)?.Name
             ?? snapshot.Members.FirstOrDefault(member => member.Reading?.Raft.Leader == node)?.Reading!.LeaderHost;
         return string.IsNullOrEmpty(name) ? UiMessages.NodeId(node) : UiMessages.NamedNode(name, node);
     }

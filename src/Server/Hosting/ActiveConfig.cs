@@ -166,23 +166,20 @@ internal sealed class ActiveConfig : IAsyncDisposable
     private async Task<bool> ReadAsync(Source source, Func<Task<ReloadResult>> read, bool isRequest)
     {
         var isValid = false;
-        await RunExclusiveAsync(
-            source.What,
-            async () =>
+        await RunExclusiveAsync(source.What, async () =>
+        {
+            var outcome = await read();
+            isValid = outcome.Errors.IsEmpty;
+            if (isValid || isRequest || !outcome.Errors.SequenceEqual(source.Errors))
             {
-                var outcome = await read();
-                isValid = outcome.Errors.IsEmpty;
-                if (isValid || isRequest || !outcome.Errors.SequenceEqual(source.Errors))
+                Log(outcome);
+                if (!isValid)
                 {
-                    Log(outcome);
-                    if (!isValid)
-                    {
-                        _log.Error("{Advice:l}", source.Hint);
-                    }
+                    _log.Error("{Advice:l}", source.Hint);
                 }
-                source.Errors = outcome.Errors;
             }
-        );
+            source.Errors = outcome.Errors;
+        });
         source.IsValid = isValid;
         return isValid;
     }
@@ -315,17 +312,11 @@ internal sealed class ActiveConfig : IAsyncDisposable
     }
 
     /// <summary>Applies the active configuration again after discovery has changed the member list.</summary>
-    private Task RediscoverAsync() =>
-        RunExclusiveAsync(
-            "added members that it found",
-            async () =>
-            {
-                var (change, errors) = await TryApplyAsync(_config, _alerting);
-                Log(
-                    new([], errors) { SuccessMessage = change is { IsEmpty: false } ? $"members found: {change}" : "" }
-                );
-            }
-        );
+    private Task RediscoverAsync() => RunExclusiveAsync("added members that it found", async () =>
+        {
+            var (change, errors) = await TryApplyAsync(_config, _alerting);
+            Log(new([], errors) { SuccessMessage = change is { IsEmpty: false } ? $"members found: {change}" : "" });
+        });
 
     private ReloadResult ReadWeb(string file, AuthenticationGate access)
     {

@@ -58,8 +58,7 @@ public static class ClustermgrExporterExtensions
     /// <exception cref="InvalidOperationException"><see cref="AddClustermgrExporter"/> was not called.</exception>
     public static IEndpointConventionBuilder MapClustermgrExporter(this IEndpointRouteBuilder endpoints)
     {
-        var exporter =
-            endpoints.ServiceProvider.GetService<WebEndpoints>()
+        var exporter = endpoints.ServiceProvider.GetService<WebEndpoints>()
             ?? throw new InvalidOperationException(
                 "call builder.AddClustermgrExporter(options) before app.MapClustermgrExporter()"
             );

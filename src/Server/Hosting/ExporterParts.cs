@@ -31,12 +31,8 @@ internal sealed class ExporterParts : IAsyncDisposable
             FindProblems = FindProblems,
         };
         var metrics = new ExporterMetrics(Telemetry, time);
-        Registry = new(
-            new SharedTransports(resolver).Acquire,
-            _time,
-            log,
-            Telemetry.RecordRequest,
-            canary => CollectorFactory.CreateCanaryTransport(canary, resolver)
+        Registry = new(new SharedTransports(resolver).Acquire, _time, log, Telemetry.RecordRequest, canary =>
+            CollectorFactory.CreateCanaryTransport(canary, resolver)
         );
         Config = new(setup.Config, Registry, setup.Descriptors, time, log, _storage);
         Rules = new(

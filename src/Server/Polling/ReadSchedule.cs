@@ -42,15 +42,11 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     /// <summary>The exporter's periodic reads, in startup order. None waits for another.</summary>
     public IEnumerable<RepeatedRead> GetRepeatedReads()
     {
-        yield return new(
-            config.TaskInterval,
-            cluster.Switches.CollectAsync,
-            (wasRead, _) => IsQuorumInDoubt || !wasRead || cluster.Switches.HasUnconfirmed
+        yield return new(config.TaskInterval, cluster.Switches.CollectAsync, (wasRead, _) =>
+            IsQuorumInDoubt || !wasRead || cluster.Switches.HasUnconfirmed
         );
-        yield return new(
-            config.DiskInterval,
-            ListDisksAsync,
-            (hasSucceeded, early) => (!IsQuorumInDoubt && AreDisksDue()) || ShouldCatchUp(hasSucceeded, early)
+        yield return new(config.DiskInterval, ListDisksAsync, (hasSucceeded, early) =>
+            (!IsQuorumInDoubt && AreDisksDue()) || ShouldCatchUp(hasSucceeded, early)
         );
         yield return new(
             HostChunks.ScanInterval,
@@ -61,11 +57,8 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         yield return new(config.ServiceInterval, cluster.Services.CollectAsync, When(AreHeartbeatsDue));
         if (cluster.Schedulers is { } schedulers)
         {
-            yield return new(
-                config.SchedulerInterval,
-                schedulers.CollectAsync,
-                (isKnown, _) =>
-                    isKnown ? schedulers.HasAnyChanged : Snapshot.Services.Services.ContainsKey(ServiceRecord.Scheduler)
+            yield return new(config.SchedulerInterval, schedulers.CollectAsync, (isKnown, _) =>
+                isKnown ? schedulers.HasAnyChanged : Snapshot.Services.Services.ContainsKey(ServiceRecord.Scheduler)
             );
         }
 
@@ -112,11 +105,8 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
         [
             [
                 ("switches", cluster.Switches.CollectAsync),
-                (
-                    "disks",
-                    async ct =>
-                        await cluster.Disks.CollectAsync(ct)
-                        & await cluster.NormalDisks.CollectAsync(isUrgent: true, ct)
+                ("disks", async ct =>
+                    await cluster.Disks.CollectAsync(ct) & await cluster.NormalDisks.CollectAsync(isUrgent: true, ct)
                 ),
                 ("services", cluster.Services.CollectAsync),
             ],

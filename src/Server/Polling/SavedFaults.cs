@@ -144,17 +144,15 @@ internal sealed record SavedFaults(
                 Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt, isRecent),
                 DiskIo = Disks
                     .Where(_ => start.Snapshot.Settings.MeasuresDisks)
-                    .Aggregate(
-                        DiskIoRecords.None,
-                        (records, disk) =>
-                            records.Adopt(
-                                disk.Host,
-                                new(disk.Id, disk.ReadAt)
-                                {
-                                    Stalls = isRecent || disk.ReadAt >= oldest ? disk.Stalls : [],
-                                    Damage = disk.Damage,
-                                }
-                            )
+                    .Aggregate(DiskIoRecords.None, (records, disk) =>
+                        records.Adopt(
+                            disk.Host,
+                            new(disk.Id, disk.ReadAt)
+                            {
+                                Stalls = isRecent || disk.ReadAt >= oldest ? disk.Stalls : [],
+                                Damage = disk.Damage,
+                            }
+                        )
                     ),
             },
             new()

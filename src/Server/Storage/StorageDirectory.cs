@@ -45,10 +45,8 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
             return !_isDisposed
                 && (
                     _lock is not null
-                    || Try(
-                        LockFile,
-                        "cannot be locked, so nothing is saved",
-                        path => _lock = new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
+                    || Try(LockFile, "cannot be locked, so nothing is saved", path =>
+                        _lock = new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
                     )
                 );
         }

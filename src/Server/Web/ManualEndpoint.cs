@@ -116,11 +116,9 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             return Tag.Paragraph("quiet", UiMessages.ReplaceName);
         }
         html = Command()
-            .Replace(
-                html,
-                code =>
-                    code.Groups["open"].Value
-                    + WebUtility.HtmlEncode(filler.Fill(WebUtility.HtmlDecode(code.Groups["text"].Value)))
+            .Replace(html, code =>
+                code.Groups["open"].Value
+                + WebUtility.HtmlEncode(filler.Fill(WebUtility.HtmlDecode(code.Groups["text"].Value)))
             );
         var ofLeader = filler.Leader is { } leader ? UiMessages.LeaderWhenLoaded(leader) : UiMessages.ReplaceLeader;
         var live = Tag.Link($"./?cluster={Uri.EscapeDataString(cluster.Name)}", UiMessages.SeeCurrentState);

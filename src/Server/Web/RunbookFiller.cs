@@ -18,12 +18,10 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     /// <summary>Each of these replaces its placeholder together with the http:// before it.</summary>
     private readonly Dictionary<string, string?> _urls = new(StringComparer.Ordinal)
     {
-        ["MEMBER"] =
-            FindUrl(member, cluster.Members)
+        ["MEMBER"] = FindUrl(member, cluster.Members)
             ?? FindUrl(analysis.Snapshot.Members.FirstOrDefault(polled => polled.Up)?.Name, cluster.Members)
             ?? FindUrl(cluster.Members[0].Name, cluster.Members),
-        ["SILENT"] =
-            FindUrl(member, cluster.Members)
+        ["SILENT"] = FindUrl(member, cluster.Members)
             ?? FindUrl(analysis.Snapshot.Members.FirstOrDefault(polled => !polled.Up)?.Name, cluster.Members),
         ["LEADER"] = FindUrl(analysis.Raft.DescribeLeader()?.Member, cluster.Members),
         ["SCHEDULER"] = FindUrl(analysis.Snapshot.Scheduler.Host.Split("//")[^1], []),

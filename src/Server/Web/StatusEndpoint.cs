@@ -83,10 +83,9 @@ internal sealed class StatusEndpoint(
                             .Where(cluster => !cluster.Alerts.IsEmpty)
                             .OrderByDescending(cluster => cluster.Urgency),
                     ],
-                    OfExporter =
-                        exporter.Telemetry.Alerting.Current?.Alerts.RemoveAll(alert =>
-                            registry.Find(alert.Labels.GetValueOrDefault("cluster", "")) is not null
-                        )
+                    OfExporter = exporter.Telemetry.Alerting.Current?.Alerts.RemoveAll(alert =>
+                        registry.Find(alert.Labels.GetValueOrDefault("cluster", "")) is not null
+                    )
                         ?? [],
                 },
                 Alerts(),

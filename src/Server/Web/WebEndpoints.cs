@@ -56,22 +56,18 @@ internal sealed class WebEndpoints
         Add(ApiEndpoints.Events, api.EventsAsync);
         Add(ApiEndpoints.Incidents, new IncidentEndpoint(registry, time).ServeAsync);
         Add(ApiEndpoints.Alerts, api.AlertsAsync);
-        Add(
-            ExporterDocument.Path,
-            context =>
-                ApiDocument.WriteAsync(
-                    context,
-                    ExporterDocument.Create(options, exporterMetrics.Telemetry, registry),
-                    ApiJsonContext.Default.ExporterDocument
-                )
+        Add(ExporterDocument.Path, context =>
+            ApiDocument.WriteAsync(
+                context,
+                ExporterDocument.Create(options, exporterMetrics.Telemetry, registry),
+                ApiJsonContext.Default.ExporterDocument
+            )
         );
         // Add the metrics last, so that they replace any other page at the same path.
-        Add(
-            telemetryPath,
-            context =>
-                context.Request.Query.ContainsKey("cluster")
-                    ? selected.ServeMetricsAsync(context)
-                    : metrics.InvokeAsync(context)
+        Add(telemetryPath, context =>
+            context.Request.Query.ContainsKey("cluster")
+                ? selected.ServeMetricsAsync(context)
+                : metrics.InvokeAsync(context)
         );
     }
 

@@ -154,16 +154,13 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
         {
             clock.Schedule(random.NextDelay(timings.Transfer), HandOver);
         }
-        clock.Schedule(
-            timings.CheckQuorum,
-            () =>
+        clock.Schedule(timings.CheckQuorum, () =>
+        {
+            if (leader.Transferee == target.Id)
             {
-                if (leader.Transferee == target.Id)
-                {
-                    leader.Transferee = 0; // raft aborts a transfer after one election timeout
-                }
+                leader.Transferee = 0; // raft aborts a transfer after one election timeout
             }
-        );
+        });
 
         void HandOver()
         {
@@ -278,16 +275,13 @@ internal sealed class RaftGroup(Timings timings, RandomSource random, ManualCloc
             ScheduleCampaign(member, timings.Campaign);
             return;
         }
-        member.Campaigning = clock.Schedule(
-            random.NextDelay(timings.Election),
-            () =>
+        member.Campaigning = clock.Schedule(random.NextDelay(timings.Election), () =>
+        {
+            if (member is { Alive: true, Role: Role.PreCandidate } && MayWin(member))
             {
-                if (member is { Alive: true, Role: Role.PreCandidate } && MayWin(member))
-                {
-                    Elect(member, planned: false);
-                }
+                Elect(member, planned: false);
             }
-        );
+        });
     }
 
     /// <summary>Simulates raft's PreVote: voters with recent leader contact refuse, so that the term does not rise

@@ -54,17 +54,14 @@ public sealed record Scenario(string Name, string Description, string LookFor, I
     {
         foreach (var step in Steps)
         {
-            cluster.Schedule(
-                from + step.At,
-                c =>
+            cluster.Schedule(from + step.At, c =>
+            {
+                foreach (var command in step.Commands.Split("; "))
                 {
-                    foreach (var command in step.Commands.Split("; "))
-                    {
-                        SimulatorCommands.Execute(c, command);
-                    }
-                    onStep?.Invoke(step);
+                    SimulatorCommands.Execute(c, command);
                 }
-            );
+                onStep?.Invoke(step);
+            });
         }
         if (RepeatEvery is { } period)
         {

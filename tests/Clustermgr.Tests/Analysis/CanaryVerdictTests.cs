@@ -74,18 +74,13 @@ public sealed class CanaryVerdictTests
         ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe();
 
     private static ClusterSnapshot WithCanaryWrites(ClusterSnapshot snapshot, string access, string writes) =>
-        writes.Aggregate(
-            snapshot with
-            {
-                Canaries = [new(access)],
-            },
-            (before, write) =>
-                before.ApplyCanary(
-                    access,
-                    null,
-                    CanaryStep.Put,
-                    new(Start, TimeSpan.FromMilliseconds(18), write == '+' ? "" : "broken"),
-                    ClusterAnalysis.FromSnapshot(before).Diagnosis.IsLeaderlessForClients
-                )
+        writes.Aggregate(snapshot with { Canaries = [new(access)] }, (before, write) =>
+            before.ApplyCanary(
+                access,
+                null,
+                CanaryStep.Put,
+                new(Start, TimeSpan.FromMilliseconds(18), write == '+' ? "" : "broken"),
+                ClusterAnalysis.FromSnapshot(before).Diagnosis.IsLeaderlessForClients
+            )
         );
 }

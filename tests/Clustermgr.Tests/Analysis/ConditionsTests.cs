@@ -413,10 +413,8 @@ public sealed class ConditionsTests
     {
         var down = Down(2);
         var member = down.Members[2] with { Outcome = Outcome.HttpError, Detail = detail, Reason = reason };
-        Assert.Contains(
-            Find(down with { Members = down.Members.SetItem(2, member) }),
-            condition =>
-                condition is { Kind.Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
+        Assert.Contains(Find(down with { Members = down.Members.SetItem(2, member) }), condition =>
+            condition is { Kind.Name: "member_down", Text: var text } && text == $"c does not answer: {told}."
         );
     }
 

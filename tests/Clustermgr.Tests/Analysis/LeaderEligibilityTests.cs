@@ -123,31 +123,25 @@ public sealed class LeaderEligibilityTests
     [InlineData(0.005, 0.5)]
     [InlineData(0.5, 0.005)]
     public void HealthyFollowerNeverDiffersWhileTheClusterGrows(double leaderTakes, double followerTakes) =>
-        Assert.All(
-            Grow(leaderTakes, followerTakes, lacking: 0),
-            analysis =>
-            {
-                Assert.False(analysis.Diagnosis.Holds(ConditionKind.MemberDiffers));
-                Assert.All(analysis.Raft.SafeToRestart, isSafe => Assert.True(isSafe));
-                Assert.Null(analysis.Raft.Peers[1].IneligibleReason);
-            }
-        );
+        Assert.All(Grow(leaderTakes, followerTakes, lacking: 0), analysis =>
+        {
+            Assert.False(analysis.Diagnosis.Holds(ConditionKind.MemberDiffers));
+            Assert.All(analysis.Raft.SafeToRestart, isSafe => Assert.True(isSafe));
+            Assert.Null(analysis.Raft.Peers[1].IneligibleReason);
+        });
 
     [Theory]
     [InlineData(0.005, 0.5)]
     [InlineData(0.5, 0.005)]
     public void FollowerThatLacksVolumesAlwaysDiffersWhileTheClusterGrows(double leaderTakes, double followerTakes) =>
-        Assert.All(
-            Grow(leaderTakes, followerTakes, lacking: 39),
-            analysis =>
-            {
-                Assert.Matches(
-                    @"^b knows (\d+10 volumes, and [ac] \d+50|\d+60 volumes, and [ac] \d+00),",
-                    Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberDiffers)).Text
-                );
-                Assert.NotNull(analysis.Raft.Peers[1].IneligibleReason);
-            }
-        );
+        Assert.All(Grow(leaderTakes, followerTakes, lacking: 39), analysis =>
+        {
+            Assert.Matches(
+                @"^b knows (\d+10 volumes, and [ac] \d+50|\d+60 volumes, and [ac] \d+00),",
+                Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberDiffers)).Text
+            );
+            Assert.NotNull(analysis.Raft.Peers[1].IneligibleReason);
+        });
 
     [Theory]
     [InlineData(100, 61, "b")]

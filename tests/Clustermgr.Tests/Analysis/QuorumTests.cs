@@ -76,9 +76,8 @@ public sealed class QuorumTests
         var analysis = ClusterAnalysis.FromSnapshot(snapshot.ApplyQuorum(true));
 
         Assert.Equal(0, analysis.Raft.QuorumMargin);
-        Assert.Contains(
-            analysis.Diagnosis.Conditions,
-            condition => condition is { Kind.Name: "no_quorum_margin", State: ConditionState.Yes }
+        Assert.Contains(analysis.Diagnosis.Conditions, condition =>
+            condition is { Kind.Name: "no_quorum_margin", State: ConditionState.Yes }
         );
     }
 

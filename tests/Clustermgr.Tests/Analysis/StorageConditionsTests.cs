@@ -36,9 +36,13 @@ public sealed class StorageConditionsTests
         var snapshot = Healthy().WithProxies(proxies, _ => true).WithProxies(proxies, proxy => proxy.Idc == "z1");
 
         var clients = new ClientAnswer(ClientCan.Sometimes, WriteObstacle.Proxies, [idc]);
-        var analysis = Stages.Analyze(
-            snapshot,
-            clients: stage => stage with { Writes = clients, Reads = clients, Latest = (clients, clients) }
+        var analysis = Stages.Analyze(snapshot, clients: stage =>
+            stage with
+            {
+                Writes = clients,
+                Reads = clients,
+                Latest = (clients, clients),
+            }
         );
 
         Assert.Equal(title, analysis.Incidents[0].Title);

@@ -19,19 +19,15 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
     [InlineData(false)]
     [InlineData(true)]
     public void NearlyEveryTracePagesOnceAndInTimeOrNotAtAll(bool isUneven) =>
-        AssertNearlyAllRight(
-            isUneven,
-            Sweep.Choose(12, 1000),
-            trace =>
-            {
-                var random = new Random(trace.Seed);
-                var services = random.Next(2) == 0 ? 1 : random.Next(3, 9);
-                return Play(
-                    [.. Enumerable.Repeat(trace with { Rate = trace.Rate / services }, services)],
-                    random.Next(2) == 0
-                );
-            }
-        );
+        AssertNearlyAllRight(isUneven, Sweep.Choose(12, 1000), trace =>
+        {
+            var random = new Random(trace.Seed);
+            var services = random.Next(2) == 0 ? 1 : random.Next(3, 9);
+            return Play(
+                [.. Enumerable.Repeat(trace with { Rate = trace.Rate / services }, services)],
+                random.Next(2) == 0
+            );
+        });
 
     [Theory]
     [InlineData(true, 1, 3)]

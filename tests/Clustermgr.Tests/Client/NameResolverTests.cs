@@ -27,9 +27,8 @@ public sealed class NameResolverTests : ClientTestBase
         Assert.DoesNotContain(named, pending => pending.IsCompleted);
         Clock.Advance(TimeSpan.FromSeconds(3));
 
-        Assert.All(
-            await Bounded(Task.WhenAll(named)),
-            answer => Assert.Equal((Outcome.Timeout, TimeSpan.FromSeconds(3)), (answer.Outcome, answer.Took))
+        Assert.All(await Bounded(Task.WhenAll(named)), answer =>
+            Assert.Equal((Outcome.Timeout, TimeSpan.FromSeconds(3)), (answer.Outcome, answer.Took))
         );
         Assert.Equal(NameResolver.MaxLookups, _lookups.Count);
     }

@@ -24,17 +24,14 @@ public sealed partial class ParserProperties : ClientTestBase
 
     [Fact]
     public void ParsersReturnAValueOrAnErrorForRandomBytesAndNeverThrow() =>
-        Prop.ForAll(
-                JsonByte.ArrayOf().ToArbitrary(),
-                bytes =>
-                {
-                    AssertValueOrReason(StatParser.Parse, bytes);
-                    AssertValueOrReason(SwitchParser.Parse, bytes);
-                    AssertValueOrReason(DiskBatchParser.Parse, bytes);
-                    AssertValueOrReason(ServiceListParser.Parse, bytes);
-                    Assert.NotNull(ErrorBody.Parse(bytes).Text);
-                }
-            )
+        Prop.ForAll(JsonByte.ArrayOf().ToArbitrary(), bytes =>
+            {
+                AssertValueOrReason(StatParser.Parse, bytes);
+                AssertValueOrReason(SwitchParser.Parse, bytes);
+                AssertValueOrReason(DiskBatchParser.Parse, bytes);
+                AssertValueOrReason(ServiceListParser.Parse, bytes);
+                Assert.NotNull(ErrorBody.Parse(bytes).Text);
+            })
             .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(3000));
 
     [Fact]
@@ -42,25 +39,22 @@ public sealed partial class ParserProperties : ClientTestBase
     {
         string[] bodies = [Recorded.MasterStat, Recorded.ReleasedStat, Recorded.Documented];
         var read = 0;
-        Prop.ForAll(
-                Damaged(bodies).ToArbitrary(),
-                bytes =>
+        Prop.ForAll(Damaged(bodies).ToArbitrary(), bytes =>
+            {
+                var reading = AssertValueOrReason(StatParser.Parse, bytes);
+                if (reading is null)
                 {
-                    var reading = AssertValueOrReason(StatParser.Parse, bytes);
-                    if (reading is null)
-                    {
-                        return;
-                    }
-                    read++;
-                    var inBody = NumberToken()
-                        .Matches(Encoding.UTF8.GetString(bytes))
-                        .Select(match => match.Value)
-                        .ToHashSet();
-                    // CubeFS master omits some counts when they are 0, and -0 is parsed as 0.
-                    inBody.Add("0");
-                    Assert.All(Numbers(reading), number => Assert.Contains(number, inBody));
+                    return;
                 }
-            )
+                read++;
+                var inBody = NumberToken()
+                    .Matches(Encoding.UTF8.GetString(bytes))
+                    .Select(match => match.Value)
+                    .ToHashSet();
+                // CubeFS master omits some counts when they are 0, and -0 is parsed as 0.
+                inBody.Add("0");
+                Assert.All(Numbers(reading), number => Assert.Contains(number, inBody));
+            })
             .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(5000));
         Assert.True(read > 500, $"only {read} of 5000 damaged bodies were readable: the property was hardly tested");
     }
@@ -70,47 +64,32 @@ public sealed partial class ParserProperties : ClientTestBase
     {
         var disks = Recorded.Answers("/disk/list", "healthy.jsonl").Select(a => a.Body).First();
         var services = Recorded.Answers("/service/list", "healthy.jsonl").Select(a => a.Body).First();
-        Prop.ForAll(
-                Damaged([disks]).ToArbitrary(),
-                bytes =>
-                {
-                    var page = AssertValueOrReason(DiskBatchParser.Parse, bytes);
-                    var text = Encoding.UTF8.GetString(bytes);
-                    Assert.All(
-                        page?.Disks ?? [],
-                        disk =>
-                            Assert.Contains(
-                                disk.Id.ToString(CultureInfo.InvariantCulture),
-                                text,
-                                StringComparison.Ordinal
-                            )
-                    );
-                }
-            )
+        Prop.ForAll(Damaged([disks]).ToArbitrary(), bytes =>
+            {
+                var page = AssertValueOrReason(DiskBatchParser.Parse, bytes);
+                var text = Encoding.UTF8.GetString(bytes);
+                Assert.All(page?.Disks ?? [], disk =>
+                    Assert.Contains(disk.Id.ToString(CultureInfo.InvariantCulture), text, StringComparison.Ordinal)
+                );
+            })
             .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000));
-        Prop.ForAll(
-                Damaged([services]).ToArbitrary(),
-                bytes =>
-                {
-                    AssertValueOrReason(ServiceListParser.Parse, bytes);
-                }
-            )
+        Prop.ForAll(Damaged([services]).ToArbitrary(), bytes =>
+            {
+                AssertValueOrReason(ServiceListParser.Parse, bytes);
+            })
             .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000));
     }
 
     [Fact]
     public void SanitizedTextIsOneShortPrintableLine() =>
-        Prop.ForAll(
-                ArbMap.Default.ArbFor<string>(),
-                text =>
-                {
-                    var clean = TextSanitizer.Clean(text ?? "", 20);
-                    Assert.InRange(clean.Length, 0, 20);
-                    Assert.DoesNotContain(clean, char.IsControl);
-                    Assert.Equal(clean.Trim(), clean);
-                    Assert.Equal(clean, TextSanitizer.Clean(clean, 20));
-                }
-            )
+        Prop.ForAll(ArbMap.Default.ArbFor<string>(), text =>
+            {
+                var clean = TextSanitizer.Clean(text ?? "", 20);
+                Assert.InRange(clean.Length, 0, 20);
+                Assert.DoesNotContain(clean, char.IsControl);
+                Assert.Equal(clean.Trim(), clean);
+                Assert.Equal(clean, TextSanitizer.Clean(clean, 20));
+            })
             .Check(FsConfig.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1));
 
     [Fact]

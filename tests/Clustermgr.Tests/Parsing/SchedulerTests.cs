@@ -108,9 +108,8 @@ public sealed class SchedulerTests : ClientTestBase
         server.Given(Request.Create()).RespondWith(Response.Create().WithStatusCode(403));
         var answer = await Bounded(Scheduler(new Uri(server.Url!)).GetStatsAsync(Ct));
         Assert.Equal(Outcome.Auth, answer.Outcome);
-        Assert.DoesNotContain(
-            server.LogEntries.Single().RequestMessage!.Headers!.Keys,
-            name => name.Contains("TOKEN", StringComparison.OrdinalIgnoreCase)
+        Assert.DoesNotContain(server.LogEntries.Single().RequestMessage!.Headers!.Keys, name =>
+            name.Contains("TOKEN", StringComparison.OrdinalIgnoreCase)
         );
     }
 

@@ -46,9 +46,8 @@ internal static class StatEdits
 
     public static JsonNode? Node(JsonNode root, string path) =>
         path.Split('.')
-            .Aggregate(
-                (JsonNode?)root,
-                (node, part) => part.EndsWith("[]", StringComparison.Ordinal) ? node![part[..^2]]![0] : node![part]
+            .Aggregate((JsonNode?)root, (node, part) =>
+                part.EndsWith("[]", StringComparison.Ordinal) ? node![part[..^2]]![0] : node![part]
             );
 
     /// <summary>Returns the body with the fields of every object in reverse order.</summary>

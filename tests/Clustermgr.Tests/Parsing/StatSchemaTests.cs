@@ -187,9 +187,8 @@ public sealed class StatSchemaTests
     {
         var reading = Parse(body);
         var wanted = Parse(expected);
-        Assert.All(
-            reading.SchemaFindings,
-            f => Assert.True(f.Kind == SchemaFindingKind.MissingField && missing.Contains(f.Path), f.Path)
+        Assert.All(reading.SchemaFindings, f =>
+            Assert.True(f.Kind == SchemaFindingKind.MissingField && missing.Contains(f.Path), f.Path)
         );
         Assert.Equal(missing.Length > 0, !reading.SchemaFindings.IsEmpty);
         // Treat 0 and null as equal: a field that may be omitted is parsed as 0 if absent, but as null if it has the

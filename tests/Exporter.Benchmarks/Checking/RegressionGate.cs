@@ -10,8 +10,8 @@ internal static class RegressionGate
     /// <returns>Whether every measurement is within its bound.</returns>
     public static async Task<bool> RunAsync(bool quick, bool record, CancellationToken ct)
     {
-        var path =
-            Environment.GetEnvironmentVariable("BOUNDS") ?? Path.Combine(AppContext.BaseDirectory, "bounds.json");
+        var path = Environment.GetEnvironmentVariable("BOUNDS")
+            ?? Path.Combine(AppContext.BaseDirectory, "bounds.json");
         var bounds = Read(await File.ReadAllTextAsync(path, ct));
         var measured = new Dictionary<string, double>(StringComparer.Ordinal);
         Micro(measured);

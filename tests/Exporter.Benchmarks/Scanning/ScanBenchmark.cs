@@ -9,10 +9,11 @@ internal static class ScanBenchmark
     public static async Task<bool> RunAsync(bool quick, CancellationToken ct)
     {
         var volumes = quick ? 20_000 : 100_000;
-        await using var fleet = await SimulatedFleet.StartAsync(
-            1,
-            "volume_scan_interval: 24h\n",
-            options => options with { Volumes = volumes }
+        await using var fleet = await SimulatedFleet.StartAsync(1, "volume_scan_interval: 24h\n", options =>
+            options with
+            {
+                Volumes = volumes,
+            }
         );
         await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
         await exporter.ReadyAsync(TimeSpan.FromSeconds(30), ct);

@@ -8,10 +8,12 @@ internal static class FindBenchmark
 
     public static async Task<bool> RunAsync(CancellationToken ct)
     {
-        await using var fleet = await SimulatedFleet.StartAsync(
-            1,
-            "",
-            options => options with { BlobnodesPerIdc = 80, DisksPerBlobnode = 60 }
+        await using var fleet = await SimulatedFleet.StartAsync(1, "", options =>
+            options with
+            {
+                BlobnodesPerIdc = 80,
+                DisksPerBlobnode = 60,
+            }
         );
         await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
         await exporter.ReadyAsync(TimeSpan.FromSeconds(30), ct);

@@ -271,10 +271,7 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
         ExternalTool.Require("prometheus");
         var tile = Dashboards["cluster"].Queries.Single(query => query.Panel == "Leader");
         // The tile's fallbacks would make up for a renamed metric.
-        var leader = tile with
-        {
-            Expression = tile.Expression.Split("\nor ")[0],
-        };
+        var leader = tile with { Expression = tile.Expression.Split("\nor ")[0] };
         var fact = FactsOf("cluster").First(expected => expected.Panel == "Leader");
         await HoldsAsync("cluster", leader, fact);
 

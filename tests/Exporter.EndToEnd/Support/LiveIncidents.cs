@@ -55,10 +55,8 @@ public sealed class LiveIncidents : IAsyncLifetime
             ct
         );
         // Keep the quorum lost beyond the delay no_leader, which must not cause a second page.
-        QuorumLost = PlayAsync(
-            "demo-2",
-            followers.Select(member => $"start {member}"),
-            stop => Chain.FiresForAsync("QuorumDown", "demo-2", TimeSpan.FromMinutes(1), stop)
+        QuorumLost = PlayAsync("demo-2", followers.Select(member => $"start {member}"), stop =>
+            Chain.FiresForAsync("QuorumDown", "demo-2", TimeSpan.FromMinutes(1), stop)
         );
         NoLeader = PlayAsync("demo-3", Members.Select(member => $"heal {member}"), _ => Task.CompletedTask);
         Blind = PlayAsync("demo-4", Members.Select(member => $"start {member}"), _ => Task.CompletedTask);
@@ -94,9 +92,8 @@ public sealed class LiveIncidents : IAsyncLifetime
         Assert.Equal("QuorumDown", alert.Name);
         Assert.Contains(cause, alert.Annotations["summary"], StringComparison.Ordinal);
         // The incident is too short for any ticket to be notified.
-        Assert.DoesNotContain(
-            Chain.Receiver.All,
-            notification => notification.Receiver == AlertChain.Tickets && notification.Cluster == incident.Cluster
+        Assert.DoesNotContain(Chain.Receiver.All, notification =>
+            notification.Receiver == AlertChain.Tickets && notification.Cluster == incident.Cluster
         );
     }
 

@@ -55,13 +55,11 @@ internal static partial class ShippedAlerts
     {
         var durations = new Regex($@"^( *(?:{string.Join('|', keys)}): *)(\S+)$", RegexOptions.Multiline);
         Assert.Matches(durations, text);
-        return durations.Replace(
-            text,
-            line =>
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{line.Groups[1].Value}{Milliseconds(line.Groups[2].Value) / divisor}ms"
-                )
+        return durations.Replace(text, line =>
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{line.Groups[1].Value}{Milliseconds(line.Groups[2].Value) / divisor}ms"
+            )
         );
     }
 

@@ -55,13 +55,8 @@ internal sealed class WatchedPage : IAsyncDisposable
     {
         Assert.DoesNotContain(_complaints, complaint => expected?.Invoke(complaint) != true);
         Assert.NotEmpty(_requests);
-        Assert.All(
-            _requests,
-            request =>
-                Assert.Equal(
-                    Root.GetLeftPart(UriPartial.Authority),
-                    new Uri(request.Url).GetLeftPart(UriPartial.Authority)
-                )
+        Assert.All(_requests, request =>
+            Assert.Equal(Root.GetLeftPart(UriPartial.Authority), new Uri(request.Url).GetLeftPart(UriPartial.Authority))
         );
     }
 

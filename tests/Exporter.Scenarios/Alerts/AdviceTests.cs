@@ -192,9 +192,8 @@ public sealed class AdviceTests
     private static ClusterAnalysis Play(string length, string steps, string settings = "")
     {
         ClusterAnalysis? last = null;
-        IncidentRun.Play(
-            IncidentTable.Create(["advice", length, "", steps, settings]),
-            watch: (_, analysis) => last = analysis
+        IncidentRun.Play(IncidentTable.Create(["advice", length, "", steps, settings]), watch: (_, analysis) =>
+            last = analysis
         );
         return last!;
     }

@@ -62,18 +62,15 @@ public sealed partial class CatalogTests
     public void EachConditionIsComputedByEitherTheAnalysisOrARule()
     {
         var decided = new HashSet<ConditionKind>();
-        IncidentRun.Play(
-            IncidentTable.Create(["healthy", "1:00", "", "0:00 readonly 1 off"]),
-            watch: (_, analysis) => decided.UnionWith(analysis.Diagnosis.Conditions.Select(condition => condition.Kind))
+        IncidentRun.Play(IncidentTable.Create(["healthy", "1:00", "", "0:00 readonly 1 off"]), watch: (_, analysis) =>
+            decided.UnionWith(analysis.Diagnosis.Conditions.Select(condition => condition.Kind))
         );
 
-        Assert.All(
-            ConditionKind.All.Where(kind => kind.Role != ConditionRole.Auxiliary),
-            kind =>
-                Assert.True(
-                    decided.Contains(kind) != kind.IsDecidedByRule,
-                    $"Either decide {kind} in Analysis/Conditions, or set IsDecidedByRule."
-                )
+        Assert.All(ConditionKind.All.Where(kind => kind.Role != ConditionRole.Auxiliary), kind =>
+            Assert.True(
+                decided.Contains(kind) != kind.IsDecidedByRule,
+                $"Either decide {kind} in Analysis/Conditions, or set IsDecidedByRule."
+            )
         );
     }
 

@@ -26,15 +26,12 @@ public sealed class CertificateRuleTests
             (rules, "ExporterCertificateExpires", "exporter_client", """{instance="e",file="f"}"""),
         ];
 
-        Assert.All(
-            certificates,
-            own =>
-            {
-                // The certificate becomes due between minutes 4 and 5, and the ticket waits ten minutes.
-                var samples = Describe(own.Owner, own.Labels, (int)(daysAhead * Day) + 270, lifetime);
-                Assert.Equal([15], GetFiringMinutes(own.Rules, own.Alert, samples));
-            }
-        );
+        Assert.All(certificates, own =>
+        {
+            // The certificate becomes due between minutes 4 and 5, and the ticket waits ten minutes.
+            var samples = Describe(own.Owner, own.Labels, (int)(daysAhead * Day) + 270, lifetime);
+            Assert.Equal([15], GetFiringMinutes(own.Rules, own.Alert, samples));
+        });
     }
 
     [Fact]

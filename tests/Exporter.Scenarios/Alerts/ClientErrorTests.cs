@@ -26,19 +26,12 @@ public sealed class ClientErrorTests
     )]
     public void SustainedFailuresPageUnderOneNameUntilTheyEnd(string fault, string page, string title)
     {
-        var input = Play(
-            12,
-            $"0:00 traffic 10; 2:00 {fault}; 5:00 exporters restart",
-            "access",
-            run =>
-                run.At(
-                    "8:00",
-                    () =>
-                    {
-                        run.Cluster.SetAccessTrait(ClustermgrSimulator.Access.AccessTraits.Erratic, false);
-                        SimulatorCommands.Restore(run.Cluster);
-                    }
-                )
+        var input = Play(12, $"0:00 traffic 10; 2:00 {fault}; 5:00 exporters restart", "access", run =>
+            run.At("8:00", () =>
+            {
+                run.Cluster.SetAccessTrait(ClustermgrSimulator.Access.AccessTraits.Erratic, false);
+                SimulatorCommands.Restore(run.Cluster);
+            })
         );
 
         var pages = input.GetSentPages(Matrix.Rules);

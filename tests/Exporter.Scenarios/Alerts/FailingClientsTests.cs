@@ -75,13 +75,11 @@ public sealed class FailingClientsTests
             wanted.Select(page => string.Join(' ', page[..^1])),
             pages.Select(page => $"{page.Alert} {page.GetLabel("subject")}")
         );
-        Assert.All(
-            pages.Zip(wanted),
-            pair => Assert.InRange(pair.First.From, 60, IncidentRun.Time($"{pair.Second[^1]}:00").TotalSeconds)
+        Assert.All(pages.Zip(wanted), pair =>
+            Assert.InRange(pair.First.From, 60, IncidentRun.Time($"{pair.Second[^1]}:00").TotalSeconds)
         );
-        Assert.DoesNotContain(
-            pages,
-            page => steps.Contains("13:00") && page.From > 780 && page.FirstTitle.Contains("10.4.0.1")
+        Assert.DoesNotContain(pages, page =>
+            steps.Contains("13:00") && page.From > 780 && page.FirstTitle.Contains("10.4.0.1")
         );
     }
 
@@ -95,18 +93,15 @@ public sealed class FailingClientsTests
 
     [Fact]
     public void TheStatusIsNotHealthyBetweenTwoWaves() =>
-        Watch(
-            6,
-            Waves,
-            (at, analysis) =>
-                Assert.True(
-                    at.TotalSeconds < 150
-                        || Regex.IsMatch(
-                            analysis.Evaluated().Verdict.Text,
-                            "% of writes fail|no client can|but have failed|failing on and off"
-                        ),
-                    $"{at}: {analysis.Evaluated().Verdict.Text}"
-                )
+        Watch(6, Waves, (at, analysis) =>
+            Assert.True(
+                at.TotalSeconds < 150
+                    || Regex.IsMatch(
+                        analysis.Evaluated().Verdict.Text,
+                        "% of writes fail|no client can|but have failed|failing on and off"
+                    ),
+                $"{at}: {analysis.Evaluated().Verdict.Text}"
+            )
         );
 
     [Fact]
@@ -114,18 +109,14 @@ public sealed class FailingClientsTests
     {
         var failing = 0;
 
-        Watch(
-            5,
-            "0:01 traffic 1; 2:00 process ACCESS stranded",
-            (_, analysis) =>
+        Watch(5, "0:01 traffic 1; 2:00 process ACCESS stranded", (_, analysis) =>
+        {
+            if (analysis.Clients.Shown.Writes?.Answer == ClientCan.No)
             {
-                if (analysis.Clients.Shown.Writes?.Answer == ClientCan.No)
-                {
-                    failing++;
-                    Assert.DoesNotContain("succeed now", analysis.Evaluated().Verdict.Text, StringComparison.Ordinal);
-                }
+                failing++;
+                Assert.DoesNotContain("succeed now", analysis.Evaluated().Verdict.Text, StringComparison.Ordinal);
             }
-        );
+        });
 
         Assert.NotEqual(0, failing);
     }
@@ -137,11 +128,8 @@ public sealed class FailingClientsTests
     {
         HashSet<string> advice = [];
 
-        Watch(
-            8,
-            steps,
-            (_, analysis) =>
-                advice.UnionWith(analysis.Paging.Open.Select(page => PageText.Create(page, analysis.Snapshot).Advice))
+        Watch(8, steps, (_, analysis) =>
+            advice.UnionWith(analysis.Paging.Open.Select(page => PageText.Create(page, analysis.Snapshot).Advice))
         );
 
         Assert.NotEmpty(advice);

@@ -36,19 +36,16 @@ public sealed class IncidentTests
     {
         var (silent, blamed) = (new SortedSet<string>(), new SortedSet<string>());
 
-        IncidentRun.Play(
-            Incidents.Named("an-idc-is-dark-and-another-one-seems-so"),
-            watch: (_, analysis) =>
-            {
-                var blobnodes = analysis.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode);
-                silent.UnionWith(blobnodes?.Counts.Where(idc => idc.Online == 0).Select(idc => idc.Idc) ?? []);
-                blamed.UnionWith(
-                    analysis
-                        .Incidents.Where(incident => incident.Cause == "idc_down")
-                        .SelectMany(incident => incident.Subjects)
-                );
-            }
-        );
+        IncidentRun.Play(Incidents.Named("an-idc-is-dark-and-another-one-seems-so"), watch: (_, analysis) =>
+        {
+            var blobnodes = analysis.Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode);
+            silent.UnionWith(blobnodes?.Counts.Where(idc => idc.Online == 0).Select(idc => idc.Idc) ?? []);
+            blamed.UnionWith(
+                analysis
+                    .Incidents.Where(incident => incident.Cause == "idc_down")
+                    .SelectMany(incident => incident.Subjects)
+            );
+        });
 
         Assert.Equal(["z0", "z2"], silent);
         Assert.Equal(["z0"], blamed);
@@ -208,9 +205,8 @@ public sealed class IncidentTests
         var firings = Matrix.Timeline(Incidents.Named("all-proxies-die-and-the-exporter-restarts")).Firings;
 
         Assert.Single(firings);
-        Assert.All(
-            firings,
-            firing => Assert.True(firing.From.TotalMinutes < 5 && firing.To >= TimeSpan.FromMinutes(8))
+        Assert.All(firings, firing =>
+            Assert.True(firing.From.TotalMinutes < 5 && firing.To >= TimeSpan.FromMinutes(8))
         );
     }
 }

@@ -14,15 +14,12 @@ public sealed class NewMemberTests
         var alerts = Play(480, $"{Replace}; 240 kill 4; 243 start 4", $"access {layout}");
 
         Assert.Equal(["SomeClientsFail"], alerts.PageNames);
-        Assert.All(
-            During(150, 235),
-            analysis =>
-            {
-                var incident = Assert.Single(analysis.Incidents);
-                Assert.Matches($"^[1-6]\\d% of writes fail: {Name} reports no space yet$", incident.Title);
-                Assert.Equal($"Restart clustermgr on {Name}.", $"{Assert.Single(incident.Instructions)}");
-            }
-        );
+        Assert.All(During(150, 235), analysis =>
+        {
+            var incident = Assert.Single(analysis.Incidents);
+            Assert.Matches($"^[1-6]\\d% of writes fail: {Name} reports no space yet$", incident.Title);
+            Assert.Equal($"Restart clustermgr on {Name}.", $"{Assert.Single(incident.Instructions)}");
+        });
         Assert.EndsWith("reports no space yet", Assert.Single(_seen[235].Paging.Open).Title, StringComparison.Ordinal);
         Assert.All(During(260, 480), analysis => Assert.False(analysis.Diagnosis.Holds(ConditionKind.MemberUncounted)));
         Assert.Empty(_seen[480].Paging.Open);
@@ -54,9 +51,8 @@ public sealed class NewMemberTests
     {
         Play(240, $"{Replace}; 100 failures 100", "access");
 
-        Assert.Contains(
-            _seen[240].Paging.Open,
-            page => page is { Key.Kind: PageKind.AllClientsFail, Cause: "cause_unknown" }
+        Assert.Contains(_seen[240].Paging.Open, page =>
+            page is { Key.Kind: PageKind.AllClientsFail, Cause: "cause_unknown" }
         );
     }
 
@@ -98,10 +94,8 @@ public sealed class NewMemberTests
             $"refresh=300 step=5 version=V35 {settings}",
         ]);
         return IncidentRun
-            .Play(
-                incident.WithDefaultIntervals(),
-                incident.Watching,
-                watch: (at, analysis) => _seen[(int)at.TotalSeconds] = analysis
+            .Play(incident.WithDefaultIntervals(), incident.Watching, watch: (at, analysis) =>
+                _seen[(int)at.TotalSeconds] = analysis
             )
             .Evaluate(Matrix.Rules);
     }

@@ -39,9 +39,8 @@ public sealed class PageRulesTests
     [Theory, InlineData(""), InlineData("clash=0:00-9:00")]
     public void APageNamesTheClusterOfTheExporterAndOutlivesIt(string settings)
     {
-        var page = Assert.Single(
-            Play(8, "1:00 kill 2 3; 3:00 gone", settings).GetSentPages(Matrix.Rules),
-            sent => sent.Alert == "QuorumDown"
+        var page = Assert.Single(Play(8, "1:00 kill 2 3; 3:00 gone", settings).GetSentPages(Matrix.Rules), sent =>
+            sent.Alert == "QuorumDown"
         );
 
         Assert.StartsWith("prod: ", page.FirstTitle, StringComparison.Ordinal);
@@ -202,11 +201,8 @@ public sealed class PageRulesTests
     [Fact]
     public void AProvenRepairDoesNotPageAgainAfterARestartWithStorage() =>
         Assert.Single(
-            Play(
-                    26,
-                    "2:00 io 5 failing",
-                    "jobs=120",
-                    run => run.At("23:00", () => run.Watchers[0].Restart(hasStorage: true))
+            Play(26, "2:00 io 5 failing", "jobs=120", run =>
+                    run.At("23:00", () => run.Watchers[0].Restart(hasStorage: true))
                 )
                 .Evaluate(Matrix.Rules)
                 .Pages
@@ -241,10 +237,8 @@ public sealed class PageRulesTests
     public void ALateResultDoesNotReviveAMemberThatHasJustStopped()
     {
         ClusterAnalysis? stopped = null;
-        IncidentRun.Play(
-            IncidentTable.Create(["late", "1:00", "", "0:31 kill 2", "step=1"]),
-            watch: (at, analysis) =>
-                stopped ??= at.TotalSeconds > 20 && !analysis.Snapshot.Members[1].Up ? analysis : null
+        IncidentRun.Play(IncidentTable.Create(["late", "1:00", "", "0:31 kill 2", "step=1"]), watch: (at, analysis) =>
+            stopped ??= at.TotalSeconds > 20 && !analysis.Snapshot.Members[1].Up ? analysis : null
         );
         var state = new ClusterState(stopped!, new(new ManualClock()));
 

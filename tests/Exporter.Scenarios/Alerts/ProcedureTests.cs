@@ -66,9 +66,8 @@ public sealed class ProcedureTests
         const string Steps = "0:30 remove 3; 0:35 kill 3; 1:00 voter 4; 1:00 start 4; 2:00 exporters watch 1 2 4";
         List<bool> mismatches = [];
 
-        IncidentRun.Play(
-            IncidentTable.Create(["procedure", "2:30", "", Steps]),
-            watch: (_, analysis) => mismatches.Add(analysis.Diagnosis.Holds(ConditionKind.VoterMismatch))
+        IncidentRun.Play(IncidentTable.Create(["procedure", "2:30", "", Steps]), watch: (_, analysis) =>
+            mismatches.Add(analysis.Diagnosis.Holds(ConditionKind.VoterMismatch))
         );
 
         Assert.Equal((true, false), (mismatches[^4], mismatches[^1]));

@@ -75,9 +75,8 @@ public sealed class PromtoolTests
     {
         var timelines = await IncidentBatch.Create(incidents, Matrix.Alone).PlayAsync(PromtoolRules.Tickets, Ct);
 
-        Assert.All(
-            incidents,
-            one => Assert.Equal($"{Matrix.Alone(one).Evaluate(Matrix.Tickets)}", $"{timelines[one.Name]}")
+        Assert.All(incidents, one =>
+            Assert.Equal($"{Matrix.Alone(one).Evaluate(Matrix.Tickets)}", $"{timelines[one.Name]}")
         );
     }
 }

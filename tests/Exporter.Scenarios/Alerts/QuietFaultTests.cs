@@ -19,11 +19,8 @@ public sealed class QuietFaultTests
     [InlineData("0:00 traffic 0.1; 0:00 blobs 1 missing 20", null)]
     public void WritesThatMissAUnitWithoutAKnownFaultAreFound(string steps, string? host)
     {
-        var analysis = Play(
-            "5:30",
-            steps,
-            "access",
-            now => Assert.False(host is null && now.Diagnosis.Holds(ConditionKind.WritesIncomplete))
+        var analysis = Play("5:30", steps, "access", now =>
+            Assert.False(host is null && now.Diagnosis.Holds(ConditionKind.WritesIncomplete))
         );
 
         Assert.Equal(
@@ -60,10 +57,8 @@ public sealed class QuietFaultTests
     [InlineData("0:10 disk 5 repaired; 0:10 host 1 off; 0:30 replace 5", "hosts_down")]
     public void AMissingDiskOrANewOneIsNotCalledUnregistered(string steps, string? cause)
     {
-        var analysis = Play(
-            "7:00",
-            steps,
-            watch: now => Assert.All(now.Services.Hosts.Unhealthy, host => Assert.Null(host.UnregisteredDisk))
+        var analysis = Play("7:00", steps, watch: now =>
+            Assert.All(now.Services.Hosts.Unhealthy, host => Assert.Null(host.UnregisteredDisk))
         );
 
         Assert.Equal(cause, analysis.Incidents.SingleOrDefault()?.Cause);

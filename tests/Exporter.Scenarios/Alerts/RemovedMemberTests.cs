@@ -26,9 +26,8 @@ public sealed class RemovedMemberTests
         var analysis = Play(Removal + "1:30 kill 2; 2:15 exporters resume");
 
         Assert.Equal(PageKind.QuorumDown, Assert.Single(analysis.Paging.Open).Key.Kind);
-        Assert.DoesNotContain(
-            analysis.Diagnosis.Holding.Select(analysis.Describe),
-            text => text.Contains("10.0.0.3", StringComparison.Ordinal)
+        Assert.DoesNotContain(analysis.Diagnosis.Holding.Select(analysis.Describe), text =>
+            text.Contains("10.0.0.3", StringComparison.Ordinal)
         );
     }
 

@@ -27,11 +27,8 @@ public sealed class RulesUpgradeTests
     {
         var rules = ReadReleased(profile);
         var read = PromtoolRules.Parse(AlertFiles.Text(GetPath(profile))).Metrics;
-        var input = Play(
-            16,
-            "2:00 disk 5 broken; 5:00 kill 2 3; 8:00 start 2 3",
-            "step=30",
-            run => run.Watchers[0].Metrics = [.. read]
+        var input = Play(16, "2:00 disk 5 broken; 5:00 kill 2 3; 8:00 start 2 3", "step=30", run =>
+            run.Watchers[0].Metrics = [.. read]
         );
 
         var timeline = input.Evaluate(rules);

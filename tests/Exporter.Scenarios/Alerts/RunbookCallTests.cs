@@ -37,9 +37,8 @@ public sealed partial class RunbookCallTests
 
         Assert.Equal(WriteFields.Keys.Order(), writes.Select(write => write.Groups["path"].Value).Distinct().Order());
         Assert.Equal(Post().Count(Runbooks), writes.Count);
-        Assert.All(
-            writes,
-            write => Assert.Equal(WriteFields[write.Groups["path"].Value], Fields(write.Groups["body"].Value))
+        Assert.All(writes, write =>
+            Assert.Equal(WriteFields[write.Groups["path"].Value], Fields(write.Groups["body"].Value))
         );
     }
 
@@ -55,17 +54,14 @@ public sealed partial class RunbookCallTests
             .ToList();
 
         Assert.True(lines.Count >= WriteFields.Count);
-        Assert.All(
-            lines,
-            line =>
-            {
-                Assert.Contains(@"curl -sS -m 15 -w ' %{http_code}\n' -X POST ", line, StringComparison.Ordinal);
-                Assert.Equal(
-                    line.Contains(" -d ", StringComparison.Ordinal),
-                    line.Contains(" -H 'Content-Type: application/json' -d ", StringComparison.Ordinal)
-                );
-            }
-        );
+        Assert.All(lines, line =>
+        {
+            Assert.Contains(@"curl -sS -m 15 -w ' %{http_code}\n' -X POST ", line, StringComparison.Ordinal);
+            Assert.Equal(
+                line.Contains(" -d ", StringComparison.Ordinal),
+                line.Contains(" -H 'Content-Type: application/json' -d ", StringComparison.Ordinal)
+            );
+        });
     }
 
     [Fact]

@@ -22,19 +22,16 @@ public sealed partial class RunbookTests
     [InlineData(Runbooks, "**Fixed when** ")]
     [InlineData(Chinese, "**已恢复：** ")]
     public void RunbookEntryHasAnIntroThenStepsThenAFixedWhenCheck(string document, string end) =>
-        Assert.All(
-            Markdown.Sections(AlertFiles.Text(document)),
-            entry =>
-            {
-                var text = string.Join('\n', entry.Lines).Trim();
-                var first = text.IndexOf("\n1. ", StringComparison.Ordinal);
-                Assert.True(first > 0, $"{entry.Title} has no first step");
-                Assert.True(
-                    text.IndexOf($"\n{end}", StringComparison.Ordinal) > first,
-                    $"{entry.Title} does not say how to see that it worked"
-                );
-            }
-        );
+        Assert.All(Markdown.Sections(AlertFiles.Text(document)), entry =>
+        {
+            var text = string.Join('\n', entry.Lines).Trim();
+            var first = text.IndexOf("\n1. ", StringComparison.Ordinal);
+            Assert.True(first > 0, $"{entry.Title} has no first step");
+            Assert.True(
+                text.IndexOf($"\n{end}", StringComparison.Ordinal) > first,
+                $"{entry.Title} does not say how to see that it worked"
+            );
+        });
 
     [Fact]
     public void RunbookWritesFollowAPreconditionAndHaveSeparateCodeBlocks()
@@ -63,15 +60,12 @@ public sealed partial class RunbookTests
             Matrix.PageNames.Select(name => AlertTimeline.Prefix + name).Order(),
             chinese.Select(entry => entry.Title).Order()
         );
-        Assert.All(
-            chinese,
-            entry =>
-            {
-                var original = english[entry.Title].Lines;
-                Assert.Equal(Markdown.Blocks(original), Markdown.Blocks(entry.Lines));
-                Assert.Equal(Commands(original).Order(), Commands(entry.Lines).Order());
-            }
-        );
+        Assert.All(chinese, entry =>
+        {
+            var original = english[entry.Title].Lines;
+            Assert.Equal(Markdown.Blocks(original), Markdown.Blocks(entry.Lines));
+            Assert.Equal(Commands(original).Order(), Commands(entry.Lines).Order());
+        });
     }
 
     private static IEnumerable<string> Commands(IEnumerable<string> lines) =>
@@ -92,14 +86,12 @@ public sealed partial class RunbookTests
             .ToList();
 
         Assert.InRange(advising.Count, 8, 20);
-        Assert.All(
-            advising,
-            entry =>
-                Assert.True(
-                    Quorum().Match(entry.Text) is { Success: true, Index: var checkedAt }
-                        && checkedAt < entry.Remediation.Index,
-                    $"{entry.Title}: {entry.Remediation.Value}"
-                )
+        Assert.All(advising, entry =>
+            Assert.True(
+                Quorum().Match(entry.Text) is { Success: true, Index: var checkedAt }
+                    && checkedAt < entry.Remediation.Index,
+                $"{entry.Title}: {entry.Remediation.Value}"
+            )
         );
     }
 
@@ -123,14 +115,12 @@ public sealed partial class RunbookTests
             .ToList();
 
         Assert.InRange(advising.Count, 7, 20);
-        Assert.All(
-            advising,
-            entry =>
-                Assert.True(
-                    entry.Text.IndexOf("Kafka", StringComparison.Ordinal) is >= 0 and var checkedAt
-                        && checkedAt < entry.Remediation.Index,
-                    $"{entry.Title}: {entry.Remediation.Value}"
-                )
+        Assert.All(advising, entry =>
+            Assert.True(
+                entry.Text.IndexOf("Kafka", StringComparison.Ordinal) is >= 0 and var checkedAt
+                    && checkedAt < entry.Remediation.Index,
+                $"{entry.Title}: {entry.Remediation.Value}"
+            )
         );
     }
 
@@ -179,24 +169,22 @@ public sealed partial class RunbookTests
     /// the links of Prometheus.</summary>
     [Fact]
     public void EveryTicketLinksToItsRunbookEntry() =>
-        Assert.All(
-            AlertFiles.Alerts.TakeLast(Matrix.TicketNames.Count()),
-            alert =>
-                Assert.Matches(
-                    $@"/runbooks\.md(\?cluster=.*)?#{Entries().Single(entry => entry.Title == alert.Text("alert")).Anchor}$",
-                    alert
-                        .Map("annotations")
-                        .Text("runbook_url")
-                        .Replace(
-                            SharedAnchor,
-                            AnchorLabel()
-                                .Match(alert.Text("expr"))
-                                .Groups[1]
-                                .Value.Replace("_", "", StringComparison.Ordinal)
-                                .ToLowerInvariant(),
-                            StringComparison.Ordinal
-                        )
-                )
+        Assert.All(AlertFiles.Alerts.TakeLast(Matrix.TicketNames.Count()), alert =>
+            Assert.Matches(
+                $@"/runbooks\.md(\?cluster=.*)?#{Entries().Single(entry => entry.Title == alert.Text("alert")).Anchor}$",
+                alert
+                    .Map("annotations")
+                    .Text("runbook_url")
+                    .Replace(
+                        SharedAnchor,
+                        AnchorLabel()
+                            .Match(alert.Text("expr"))
+                            .Groups[1]
+                            .Value.Replace("_", "", StringComparison.Ordinal)
+                            .ToLowerInvariant(),
+                        StringComparison.Ordinal
+                    )
+            )
         );
 
     private const string SharedAnchor =
@@ -211,14 +199,11 @@ public sealed partial class RunbookTests
     {
         var anchors = Entries().Select(entry => entry.Anchor).ToHashSet();
 
-        Assert.All(
-            Link().Matches(AlertFiles.Text(Runbooks)),
-            link =>
-            {
-                Assert.Contains(link.Groups[2].Value, anchors);
-                Assert.Equal(link.Groups[1].Value.ToLowerInvariant(), link.Groups[2].Value);
-            }
-        );
+        Assert.All(Link().Matches(AlertFiles.Text(Runbooks)), link =>
+        {
+            Assert.Contains(link.Groups[2].Value, anchors);
+            Assert.Equal(link.Groups[1].Value.ToLowerInvariant(), link.Groups[2].Value);
+        });
     }
 
     [Theory]
@@ -228,13 +213,8 @@ public sealed partial class RunbookTests
     [InlineData("docs/sidecars.md")]
     [InlineData("docs/limits.md")]
     public void EveryFileThatIsLinkedExists(string document) =>
-        Assert.All(
-            FileLink().Matches(AlertFiles.Text(document)),
-            link =>
-                Assert.True(
-                    File.Exists(Path.Combine(AlertFiles.InRepository("docs"), link.Groups[1].Value)),
-                    link.Value
-                )
+        Assert.All(FileLink().Matches(AlertFiles.Text(document)), link =>
+            Assert.True(File.Exists(Path.Combine(AlertFiles.InRepository("docs"), link.Groups[1].Value)), link.Value)
         );
 
     [Theory]

@@ -87,9 +87,8 @@ public sealed class ScrapeFailureTests
     private static InputSeries Input(AlertIncident incident) =>
         WasCoarse(incident)
             ? FinerInputs
-                .GetOrAdd(
-                    incident.Name,
-                    _ => new(() => IncidentRun.Play(incident with { DecidesTickets = true }, incident.Watching))
+                .GetOrAdd(incident.Name, _ =>
+                    new(() => IncidentRun.Play(incident with { DecidesTickets = true }, incident.Watching))
                 )
                 .Value
             : Matrix.Alone(incident);

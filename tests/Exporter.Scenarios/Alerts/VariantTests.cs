@@ -68,47 +68,32 @@ public sealed class VariantTests
             seed =>
             {
                 var members = seed % 2 == 0 ? 3 : 5;
-                var failover = new AlertIncident(
-                    $"failover-{seed}",
-                    "8:00",
-                    [],
-                    run =>
+                var failover = new AlertIncident($"failover-{seed}", "8:00", [], run =>
+                {
+                    run.At($"2:{seed:00}", () =>
                     {
-                        run.At(
-                            $"2:{seed:00}",
-                            () =>
+                        if (run.Cluster.Leader is not { } leader)
+                        {
+                            return;
+                        }
+                        if (seed % 3 == 0)
+                        {
+                            run.Cluster.Hang(leader);
+                        }
+                        else
+                        {
+                            run.Cluster.Kill(leader);
+                        }
+                    });
+                    run.At("5:00", () => Array.ForEach(run.Cluster.Members.ToArray(), member =>
+                        {
+                            run.Cluster.Resume(member.Id);
+                            if (!member.Listening)
                             {
-                                if (run.Cluster.Leader is not { } leader)
-                                {
-                                    return;
-                                }
-                                if (seed % 3 == 0)
-                                {
-                                    run.Cluster.Hang(leader);
-                                }
-                                else
-                                {
-                                    run.Cluster.Kill(leader);
-                                }
+                                run.Cluster.Start(member.Id);
                             }
-                        );
-                        run.At(
-                            "5:00",
-                            () =>
-                                Array.ForEach(
-                                    run.Cluster.Members.ToArray(),
-                                    member =>
-                                    {
-                                        run.Cluster.Resume(member.Id);
-                                        if (!member.Listening)
-                                        {
-                                            run.Cluster.Start(member.Id);
-                                        }
-                                    }
-                                )
-                        );
-                    }
-                )
+                        }));
+                })
                 {
                     Members = members,
                     StepSeconds = seed % 4 < 2 ? 10 : 15,

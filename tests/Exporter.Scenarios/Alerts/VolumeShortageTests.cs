@@ -38,9 +38,8 @@ public sealed class VolumeShortageTests
             $"{analysis.Incidents[0].Remediation[0]}",
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain(
-            analysis.Incidents.SelectMany(incident => incident.Remediation),
-            step => step.Action == RemediationAction.FreeSpace
+        Assert.DoesNotContain(analysis.Incidents.SelectMany(incident => incident.Remediation), step =>
+            step.Action == RemediationAction.FreeSpace
         );
     }
 

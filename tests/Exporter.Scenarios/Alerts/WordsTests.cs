@@ -22,13 +22,11 @@ public sealed class WordsTests
     {
         Play(420, "0 traffic 10; 120 firewall reject");
 
-        Assert.All(
-            _seen.Values,
-            analysis => Assert.Empty(analysis.Paging.Open.Where(page => page.Key.Kind == PageKind.HostsDown))
+        Assert.All(_seen.Values, analysis =>
+            Assert.Empty(analysis.Paging.Open.Where(page => page.Key.Kind == PageKind.HostsDown))
         );
-        Assert.DoesNotContain(
-            _seen.Values.SelectMany(analysis => analysis.Incidents),
-            incident => incident.Title.Contains("blobnodes", StringComparison.Ordinal)
+        Assert.DoesNotContain(_seen.Values.SelectMany(analysis => analysis.Incidents), incident =>
+            incident.Title.Contains("blobnodes", StringComparison.Ordinal)
         );
     }
 
@@ -41,13 +39,11 @@ public sealed class WordsTests
             .Paging.Open.Where(page => page.Key.Kind == PageKind.AllClientsFail && !page.Key.IsAboutImpact)
             .ToList();
         Assert.Equal(3, pages.Count);
-        Assert.All(
-            pages,
-            page => Assert.StartsWith("No client can write or read: ", page.Title, StringComparison.Ordinal)
+        Assert.All(pages, page =>
+            Assert.StartsWith("No client can write or read: ", page.Title, StringComparison.Ordinal)
         );
-        Assert.All(
-            pages,
-            page => Assert.StartsWith("Wait: the quorum must be back first.", page.Advice, StringComparison.Ordinal)
+        Assert.All(pages, page =>
+            Assert.StartsWith("Wait: the quorum must be back first.", page.Advice, StringComparison.Ordinal)
         );
     }
 
@@ -115,9 +111,8 @@ public sealed class WordsTests
     {
         Play(150, "0 traffic 10; 30 failures 100; 120 exporters resume");
 
-        Assert.DoesNotContain(
-            _seen.Values.Select(analysis => $"{analysis.Clients.Shown.Writes?.Reason}"),
-            reason => reason.Contains("proxy", StringComparison.Ordinal)
+        Assert.DoesNotContain(_seen.Values.Select(analysis => $"{analysis.Clients.Shown.Writes?.Reason}"), reason =>
+            reason.Contains("proxy", StringComparison.Ordinal)
         );
     }
 

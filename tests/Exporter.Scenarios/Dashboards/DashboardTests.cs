@@ -77,13 +77,11 @@ public sealed class DashboardTests
 
     [Fact]
     public void PanelsThatNeedMoreThanTheQuickStartAreInRowsThatSaySo() =>
-        Assert.All(
-            Objects(Load(GoldenFile.GetRepositoryRoot(), "cluster").Json, "panels"),
-            panel =>
-                Assert.Equal(
-                    Regex.IsMatch($"{panel}", "clustermgr_(client_requests|canary|volumes_tolerance)"),
-                    Text(panel, "title").Contains("(needs ")
-                )
+        Assert.All(Objects(Load(GoldenFile.GetRepositoryRoot(), "cluster").Json, "panels"), panel =>
+            Assert.Equal(
+                Regex.IsMatch($"{panel}", "clustermgr_(client_requests|canary|volumes_tolerance)"),
+                Text(panel, "title").Contains("(needs ")
+            )
         );
 
     private static IEnumerable<string> Problems(Dashboard dashboard) =>

@@ -19,11 +19,8 @@ public sealed class GrafanaBehaviorTests
     /// <summary>Grafana 11 reads the top level, and Grafana 12 prefers the target.</summary>
     [Fact]
     public void AnnotationsHaveTheirQueryInBothPlaces() =>
-        AssertEach(
-            Annotations,
-            note =>
-                (Text(note, "expr"), Text(note, "step"))
-                == (Text(note["target"], "expr"), Text(note["target"], "interval"))
+        AssertEach(Annotations, note =>
+            (Text(note, "expr"), Text(note, "step")) == (Text(note["target"], "expr"), Text(note["target"], "interval"))
         );
 
     /// <summary>In Grafana 11, the step of an annotation grows with the time range, and its rate interval does
@@ -36,26 +33,22 @@ public sealed class GrafanaBehaviorTests
     /// its name, so the query must join the labels.</summary>
     [Fact]
     public void AnAlertIsOneMarkThatNamesItsSubjectAndIsRedOnlyForAPage() =>
-        AssertEach(
-            Annotations.Where(note => Text(note["target"], "expr").Contains("ALERTS")),
-            note =>
-                note["useValueForTime"]!.GetValue<bool>()
-                && Text(note, "titleFormat") == "{{text}}"
-                && Text(note, "expr").Contains("\"ticket\", \"subject\"")
-                && !Text(note, "textFormat").Contains("{{")
-                && (Text(note, "iconColor") == "red") == Text(note, "expr").Contains("page|critical")
+        AssertEach(Annotations.Where(note => Text(note["target"], "expr").Contains("ALERTS")), note =>
+            note["useValueForTime"]!.GetValue<bool>()
+            && Text(note, "titleFormat") == "{{text}}"
+            && Text(note, "expr").Contains("\"ticket\", \"subject\"")
+            && !Text(note, "textFormat").Contains("{{")
+            && (Text(note, "iconColor") == "red") == Text(note, "expr").Contains("page|critical")
         );
 
     /// <summary>Grafana takes four times a query's minimum step as the rate interval, or else assumes the data source's
     /// scrape interval.</summary>
     [Fact]
     public void RatesHaveSamplesWhenScrapedEveryMinute() =>
-        AssertEach(
-            GetPanels().SelectMany(panel => Objects(panel, "targets")),
-            target =>
-                Text(target, "interval")
-                == "1m"
-                == QueryChecks.RateWithFallback().Replace(Text(target, "expr"), "").Contains("$__rate_interval")
+        AssertEach(GetPanels().SelectMany(panel => Objects(panel, "targets")), target =>
+            Text(target, "interval")
+            == "1m"
+            == QueryChecks.RateWithFallback().Replace(Text(target, "expr"), "").Contains("$__rate_interval")
         );
 
     /// <summary>When a query variable refreshes, Grafana replaces a value that the query does not list.</summary>
@@ -71,30 +64,22 @@ public sealed class GrafanaBehaviorTests
 
     [Fact]
     public void NoLinkPassesAllClustersToTheDashboardOfOne() =>
-        AssertEach(
-            All.SelectMany(dashboard => Objects(dashboard.Json, "links")),
-            link => !Text(link, "url").Contains("/d/clustermgr-cluster") || !link["includeVars"]!.GetValue<bool>()
+        AssertEach(All.SelectMany(dashboard => Objects(dashboard.Json, "links")), link =>
+            !Text(link, "url").Contains("/d/clustermgr-cluster") || !link["includeVars"]!.GetValue<bool>()
         );
 
     /// <summary>Grafana also shows this text when the query fails.</summary>
     [Fact]
     public void AnEmptyResultNeverReadsAsGoodNews() =>
-        AssertEach(
-            GetPanels(),
-            panel =>
-                Regex.IsMatch(
-                    Text(GetDefaults(panel), "noValue"),
-                    "^(not known|not measured|no (data|exporter|member))"
-                )
+        AssertEach(GetPanels(), panel =>
+            Regex.IsMatch(Text(GetDefaults(panel), "noValue"), "^(not known|not measured|no (data|exporter|member))")
         );
 
     /// <summary>With any other unit, the cluster 007 is shown as 7.</summary>
     [Fact]
     public void TablesShowLabelsAsStrings() =>
-        AssertEach(
-            GetPanels("table"),
-            panel =>
-                Everything(panel).Any(setting => (Text(setting, "id"), Text(setting, "value")) == ("unit", "string"))
+        AssertEach(GetPanels("table"), panel =>
+            Everything(panel).Any(setting => (Text(setting, "id"), Text(setting, "value")) == ("unit", "string"))
         );
 
     /// <summary>Without a size, Grafana fits each text to its tile.</summary>

@@ -62,9 +62,8 @@ public sealed class PublishedTypesTests
             Typos.Select((slip, i) => ($"slip{i}", cluster.Replace(slip.Right, slip.Wrong, StringComparison.Ordinal)))
         );
 
-        Assert.All(
-            Enumerable.Range(0, Typos.Length),
-            i => Assert.Contains($"slip{i}.ts(", output, StringComparison.Ordinal)
+        Assert.All(Enumerable.Range(0, Typos.Length), i =>
+            Assert.Contains($"slip{i}.ts(", output, StringComparison.Ordinal)
         );
     }
 

@@ -122,11 +122,9 @@ public sealed class ThresholdTests
                 (panel, 1, colour),
                 Assert.Single(steps.Select(step => (step.Panel, step.At, step.Above)), step => step.Panel == panel)
             );
-            Assert.Contains(
-                Load(GoldenFile.GetRepositoryRoot(), name).Queries,
-                panelQuery =>
-                    panelQuery.Panel == panel.Split('/')[0]
-                    && panelQuery.Expression.Contains(query, StringComparison.Ordinal)
+            Assert.Contains(Load(GoldenFile.GetRepositoryRoot(), name).Queries, panelQuery =>
+                panelQuery.Panel == panel.Split('/')[0]
+                && panelQuery.Expression.Contains(query, StringComparison.Ordinal)
             );
         }
         Assert.Empty(

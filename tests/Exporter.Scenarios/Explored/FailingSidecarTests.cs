@@ -200,9 +200,8 @@ public sealed class FailingSidecarTests
 
         Assert.Equal("prod: The quorum is lost, or the host of 10.0.0.3:9998 is cut off", site.Alerts[0].Summary);
         Assert.InRange(site.Alerts[0].From, 60, 80); // it waits for no vote
-        Assert.Contains(
-            site[3].Analysis.Paging.Open,
-            page => page is { Key.Kind: PageKind.MemberFault, HasVote: true }
+        Assert.Contains(site[3].Analysis.Paging.Open, page =>
+            page is { Key.Kind: PageKind.MemberFault, HasVote: true }
         );
     }
 
@@ -244,9 +243,8 @@ public sealed class FailingSidecarTests
     {
         using var site = new SidecarSite().Play(70, steps);
 
-        Assert.All(
-            ["clustermgr_space_writable_bytes{", "clustermgr_disks{", "clustermgr_volumes{"],
-            metric => Assert.Equal((standsIn, false), (Has(2, metric), Has(3, metric)))
+        Assert.All(["clustermgr_space_writable_bytes{", "clustermgr_disks{", "clustermgr_volumes{"], metric =>
+            Assert.Equal((standsIn, false), (Has(2, metric), Has(3, metric)))
         );
 
         bool Has(int node, string metric) =>

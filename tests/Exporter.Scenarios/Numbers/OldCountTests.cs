@@ -21,19 +21,16 @@ public sealed class OldCountTests : SimulatedPolling
     {
         var mayBeDownUntil = 0;
 
-        Play(
-            steps,
-            (second, step) =>
+        Play(steps, (second, step) =>
+        {
+            mayBeDownUntil = step?.Split(' ') switch
             {
-                mayBeDownUntil = step?.Split(' ') switch
-                {
-                    ["host", _, "off"] => int.MaxValue,
-                    ["host", _, "on"] => second + 20,
-                    _ => mayBeDownUntil,
-                };
-                Assert.True(!(Silent > (second < mayBeDownUntil ? 3 : 0)), $"{Silent} are silent at {second} s");
-            }
-        );
+                ["host", _, "off"] => int.MaxValue,
+                ["host", _, "on"] => second + 20,
+                _ => mayBeDownUntil,
+            };
+            Assert.True(!(Silent > (second < mayBeDownUntil ? 3 : 0)), $"{Silent} are silent at {second} s");
+        });
     }
 
     [Fact]
@@ -64,16 +61,13 @@ public sealed class OldCountTests : SimulatedPolling
     [Fact]
     public void ANewExporterDoesNotCountTheBrokenDiskOfADeadHostAsSilent()
     {
-        Start(
-            Shape(disksPerHost: 3),
-            prepare: cluster =>
-            {
-                IncidentSteps.Do(cluster, ["host", "1", "off"]);
-                Clock.Advance(TimeSpan.FromMinutes(2));
-                Count(1);
-                IncidentSteps.Do(cluster, ["disk", "1", "broken"]);
-            }
-        );
+        Start(Shape(disksPerHost: 3), prepare: cluster =>
+        {
+            IncidentSteps.Do(cluster, ["host", "1", "off"]);
+            Clock.Advance(TimeSpan.FromMinutes(2));
+            Count(1);
+            IncidentSteps.Do(cluster, ["disk", "1", "broken"]);
+        });
 
         Assert.Equal(2, Silent);
     }

@@ -55,15 +55,13 @@ public sealed class OutageAgeTests
     {
         List<TimeSpan> shown = [];
 
-        IncidentRun.Play(
-            IncidentTable.Create(["outage", length, "", steps]),
-            watch: (_, analysis) =>
-                shown.AddRange(
-                    from incident in analysis.Incidents
-                    where incident.Cause == cause
-                    where analysis.Snapshot.WallClockAt - IncidentRun.StartTime >= IncidentRun.Time(checkedFrom)
-                    select analysis.Snapshot.ToWallClock(incident.Since) - IncidentRun.StartTime
-                )
+        IncidentRun.Play(IncidentTable.Create(["outage", length, "", steps]), watch: (_, analysis) =>
+            shown.AddRange(
+                from incident in analysis.Incidents
+                where incident.Cause == cause
+                where analysis.Snapshot.WallClockAt - IncidentRun.StartTime >= IncidentRun.Time(checkedFrom)
+                select analysis.Snapshot.ToWallClock(incident.Since) - IncidentRun.StartTime
+            )
         );
 
         var truth = IncidentRun.Time(began);

@@ -141,9 +141,8 @@ public sealed class ShownNumbersTests
             .Select(minute => $"{60 * minute} traffic 10; {(60 * minute) + 10} traffic 0");
         using var run = new MeasuredRun(string.Join("; ", batches)).PlayUntil(230);
 
-        Assert.All(
-            run.Seconds[120..].Select(second => second.Shown?.Requests.WritesPerSecond).OfType<double>(),
-            rate => Assert.Equal(5, rate, tolerance: 0.5)
+        Assert.All(run.Seconds[120..].Select(second => second.Shown?.Requests.WritesPerSecond).OfType<double>(), rate =>
+            Assert.Equal(5, rate, tolerance: 0.5)
         );
     }
 

@@ -90,14 +90,12 @@ public sealed class StoryTests
         var replayed = ReplayFixture.Of("quorum-lost");
         var restarted = replayed.Recording.At("restart node 1");
         var pages = replayed.EverySecond().ToList();
-        Assert.All(
-            pages.Where(page => page.At > 35 && page.At < restarted),
-            page => Assert.Equal("0", page.Of("clustermgr_linearizable_read_up"))
+        Assert.All(pages.Where(page => page.At > 35 && page.At < restarted), page =>
+            Assert.Equal("0", page.Of("clustermgr_linearizable_read_up"))
         );
         // Reads recover within two poll intervals, not a task interval, because a failed read is retried at every tick.
-        Assert.All(
-            pages.Where(page => page.At > restarted + 12),
-            page => Assert.Equal("1", page.Of("clustermgr_linearizable_read_up"))
+        Assert.All(pages.Where(page => page.At > restarted + 12), page =>
+            Assert.Equal("1", page.Of("clustermgr_linearizable_read_up"))
         );
     }
 
@@ -116,13 +114,11 @@ public sealed class StoryTests
                 ]
             );
         }
-        Assert.DoesNotContain(
-            end.Samples.Keys,
-            series => series.StartsWith("clustermgr_raft_term", StringComparison.Ordinal)
+        Assert.DoesNotContain(end.Samples.Keys, series =>
+            series.StartsWith("clustermgr_raft_term", StringComparison.Ordinal)
         );
-        Assert.DoesNotContain(
-            end.Samples.Keys,
-            series => series.StartsWith("clustermgr_member_safe_to_restart", StringComparison.Ordinal)
+        Assert.DoesNotContain(end.Samples.Keys, series =>
+            series.StartsWith("clustermgr_member_safe_to_restart", StringComparison.Ordinal)
         );
         Assert.Null(end.Of("clustermgr_linearizable_read_up"));
         // Each member is logged once, not at every poll.
@@ -150,14 +146,12 @@ public sealed class StoryTests
         foreach (var leader in Leading(page))
         {
             var node = page.Of("clustermgr_raft_leader_node_id", leader);
-            Assert.DoesNotContain(
-                page.Samples,
-                sample =>
-                    sample.Value == "0"
-                    && sample.Key.StartsWith(
-                        $"clustermgr_raft_peer_active{{cluster=\"prod\",peer=\"{node}\"",
-                        StringComparison.Ordinal
-                    )
+            Assert.DoesNotContain(page.Samples, sample =>
+                sample.Value == "0"
+                && sample.Key.StartsWith(
+                    $"clustermgr_raft_peer_active{{cluster=\"prod\",peer=\"{node}\"",
+                    StringComparison.Ordinal
+                )
             );
         }
     }

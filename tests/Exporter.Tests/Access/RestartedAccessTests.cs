@@ -24,9 +24,8 @@ public sealed class RestartedAccessTests
         SimulatorCommands.Execute(cluster, "service ACCESS on");
         polled.Run(15);
 
-        Assert.DoesNotContain(
-            polled.Analysis.Incidents.SelectMany(incident => incident.Remediation),
-            step => step.Action != RemediationAction.Wait
+        Assert.DoesNotContain(polled.Analysis.Incidents.SelectMany(incident => incident.Remediation), step =>
+            step.Action != RemediationAction.Wait
         );
     }
 }

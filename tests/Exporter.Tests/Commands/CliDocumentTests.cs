@@ -11,23 +11,17 @@ public sealed partial class CliDocumentTests
         var ran = 0;
         var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), Document));
         var again = Console()
-            .Replace(
-                text,
-                block =>
+            .Replace(text, block =>
+            {
+                var calls = Call().Matches(block.Groups["body"].Value).Select(call => call.Groups[1].Value).ToList();
+                if (!calls.Exists(call => AdminCommand().IsMatch(call)))
                 {
-                    var calls = Call()
-                        .Matches(block.Groups["body"].Value)
-                        .Select(call => call.Groups[1].Value)
-                        .ToList();
-                    if (!calls.Exists(call => AdminCommand().IsMatch(call)))
-                    {
-                        return block.Value;
-                    }
-                    ran += calls.Count;
-                    return $"```console{block.Groups["after"].Value}\n"
-                        + $"{RunExample(block.Groups["after"].Value, block.Groups["body"].Value, calls)}```";
+                    return block.Value;
                 }
-            );
+                ran += calls.Count;
+                return $"```console{block.Groups["after"].Value}\n"
+                    + $"{RunExample(block.Groups["after"].Value, block.Groups["body"].Value, calls)}```";
+            });
 
         GoldenFile.AssertMatches(Document, again);
         Assert.True(ran > 0, "no call was found: the document is not parsed");

@@ -54,17 +54,14 @@ public sealed class PrintedCommandTests
             .ToList();
 
         Assert.InRange(commands.Count, 12, 100);
-        Assert.All(
-            commands,
-            command =>
-            {
-                Assert.Contains($"--config.file={file}", command, StringComparison.Ordinal);
-                var (exit, _, error) = cli.Run(
-                    command[CommandText.Call.Length..].Replace(" --watch", "", StringComparison.Ordinal)
-                );
-                Assert.True(exit is 0 or 1, error);
-            }
-        );
+        Assert.All(commands, command =>
+        {
+            Assert.Contains($"--config.file={file}", command, StringComparison.Ordinal);
+            var (exit, _, error) = cli.Run(
+                command[CommandText.Call.Length..].Replace(" --watch", "", StringComparison.Ordinal)
+            );
+            Assert.True(exit is 0 or 1, error);
+        });
     }
 
     private static string GetTarget(RemediationAction action) =>

@@ -4,9 +4,8 @@ public sealed class ConfigErrorsTests(ConfigFolder folder) : IClassFixture<Confi
 {
     [Fact]
     public void ConfigErrorsIncludeTheLineNumberAndNeverTheSecret() =>
-        MistakeTable.AssertMatches(
-            "tests/Exporter.Tests/Golden/config-errors.txt",
-            yaml => [.. folder.ErrorsOf(yaml), .. folder.WarningsOf(yaml).Select(warning => $"warning: {warning}")]
+        MistakeTable.AssertMatches("tests/Exporter.Tests/Golden/config-errors.txt", yaml =>
+            [.. folder.ErrorsOf(yaml), .. folder.WarningsOf(yaml).Select(warning => $"warning: {warning}")]
         );
 
     /// <summary>These inputs cannot go into the golden file, because they are invisible or an editor would alter

@@ -11,14 +11,11 @@ public sealed class TextTests
     public void DurationRoundTripsThroughFormatAndParse() =>
         Check.One(
             FsCheck.Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithReplay(1, 1).WithMaxTest(1000),
-            Prop.ForAll(
-                Arb.From(Gen.Choose(100, 3_600_000)),
-                milliseconds =>
-                {
-                    var duration = TimeSpan.FromMilliseconds(milliseconds);
-                    return DurationText.Parse(DurationText.Format(duration), out _) == duration;
-                }
-            )
+            Prop.ForAll(Arb.From(Gen.Choose(100, 3_600_000)), milliseconds =>
+            {
+                var duration = TimeSpan.FromMilliseconds(milliseconds);
+                return DurationText.Parse(DurationText.Format(duration), out _) == duration;
+            })
         );
 
     [Theory]

@@ -101,17 +101,14 @@ public sealed class WebConfigTests : IDisposable
 
     [Fact]
     public void WebConfigErrorsIncludeTheLineNumberAndNoSecret() =>
-        MistakeTable.AssertMatches(
-            "tests/Exporter.Tests/Golden/web-config-errors.txt",
-            yaml =>
-            {
-                var read = Read(yaml);
-                Assert.Null(read.Config);
-                return read.Errors.Select(error =>
-                    error.Replace($"{_folder.Path}/web.yaml:", "").Replace(_folder.Path, "FOLDER")
-                );
-            }
-        );
+        MistakeTable.AssertMatches("tests/Exporter.Tests/Golden/web-config-errors.txt", yaml =>
+        {
+            var read = Read(yaml);
+            Assert.Null(read.Config);
+            return read.Errors.Select(error =>
+                error.Replace($"{_folder.Path}/web.yaml:", "").Replace(_folder.Path, "FOLDER")
+            );
+        });
 
     [Theory]
     [InlineData("\n")]

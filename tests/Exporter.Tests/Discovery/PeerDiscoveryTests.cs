@@ -90,9 +90,8 @@ public sealed class PeerDiscoveryTests : IDisposable
         await using var __ = first;
         first.Peers.OwnUrl = new("http://here:19998/");
 
-        await RunUntilAsync(
-            besideFirst,
-            analysis => analysis.Snapshot.Members.Select(member => member.Name).Contains("cm-3:9998")
+        await RunUntilAsync(besideFirst, analysis =>
+            analysis.Snapshot.Members.Select(member => member.Name).Contains("cm-3:9998")
         );
 
         Assert.Equal(
@@ -185,9 +184,8 @@ public sealed class PeerDiscoveryTests : IDisposable
         (config, registry) = whileStopped ? await StartAsync(1, storage: folder.Path) : (config, registry);
         await using var _ = config;
 
-        var analysis = await RunUntilAsync(
-            registry,
-            analysis => analysis.Snapshot.Members.Any(member => member is { Name: "10.0.0.22:9998", Up: true })
+        var analysis = await RunUntilAsync(registry, analysis =>
+            analysis.Snapshot.Members.Any(member => member is { Name: "10.0.0.22:9998", Up: true })
         );
         Assert.Equal(3, analysis.Snapshot.Members.Length);
         await registry.StopAsync();
@@ -211,9 +209,8 @@ public sealed class PeerDiscoveryTests : IDisposable
         var (config, registry) = await StartAsync(1);
         await using var _ = config;
 
-        await RunUntilAsync(
-            registry,
-            analysis => analysis.Diagnosis.Holds(ConditionKind.MemberDown, new(Member: "10.0.0.3:9998"))
+        await RunUntilAsync(registry, analysis =>
+            analysis.Diagnosis.Holds(ConditionKind.MemberDown, new(Member: "10.0.0.3:9998"))
         );
         _cluster.Kill(2);
 
@@ -254,11 +251,9 @@ public sealed class PeerDiscoveryTests : IDisposable
             StringComparison.Ordinal
         );
         isClosed = false;
-        await RunUntilAsync(
-            registry,
-            analysis =>
-                analysis is { Raft.QuorumMargin: 1, Snapshot.Members.Length: 3 }
-                && !analysis.Diagnosis.Holds(ConditionKind.VoterMismatch)
+        await RunUntilAsync(registry, analysis =>
+            analysis is { Raft.QuorumMargin: 1, Snapshot.Members.Length: 3 }
+            && !analysis.Diagnosis.Holds(ConditionKind.VoterMismatch)
         );
         await registry.StopAsync();
     }
@@ -287,13 +282,11 @@ public sealed class PeerDiscoveryTests : IDisposable
         await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(80));
 
         Assert.Equal(2, _requests.Count(url => url.Port == 19998));
-        Assert.Single(
-            _log.Lines,
-            line =>
-                line.Contains(
-                    """set beside: { name: "10.0.0.1:9998", url: "http://10.0.0.1:9998" }""",
-                    StringComparison.Ordinal
-                )
+        Assert.Single(_log.Lines, line =>
+            line.Contains(
+                """set beside: { name: "10.0.0.1:9998", url: "http://10.0.0.1:9998" }""",
+                StringComparison.Ordinal
+            )
         );
         await registry.StopAsync();
     }
@@ -331,15 +324,12 @@ public sealed class PeerDiscoveryTests : IDisposable
         string? name = null
     )
     {
-        var registry = new TestExporter(
-            _clock,
-            _ => new Network(
-                this,
-                new SidecarHandler(_cluster, _clock, (ulong)beside),
-                new SidecarHandler(stranger ?? _cluster, _clock, (ulong)beside),
-                neighbour
-            )
-        )
+        var registry = new TestExporter(_clock, _ => new Network(
+            this,
+            new SidecarHandler(_cluster, _clock, (ulong)beside),
+            new SidecarHandler(stranger ?? _cluster, _clock, (ulong)beside),
+            neighbour
+        ))
         {
             Log = _log.Logger,
         }.Registry;

@@ -38,9 +38,8 @@ public sealed class MessageTests
             .. Enum.GetValues<SwitchState>().Select(state => Message.ForState(LabelNames.ToLabel(state))),
         ];
 
-        Assert.All(
-            messages,
-            message => Assert.True(Language.Chinese.Table.ContainsKey(message.Key), $"Add {message.Key} to zh.txt.")
+        Assert.All(messages, message =>
+            Assert.True(Language.Chinese.Table.ContainsKey(message.Key), $"Add {message.Key} to zh.txt.")
         );
     }
 

@@ -69,13 +69,11 @@ public sealed class ClusterChangesTests
     {
         var healthy = Healthy();
         var blind = healthy.Fails(0, Outcome.Timeout).Fails(1, Outcome.Timeout).Fails(2, Outcome.Timeout);
-        Assert.DoesNotContain(
-            DescribeChanges(healthy, blind),
-            line => line.StartsWith("leader", StringComparison.Ordinal)
+        Assert.DoesNotContain(DescribeChanges(healthy, blind), line =>
+            line.StartsWith("leader", StringComparison.Ordinal)
         );
-        Assert.DoesNotContain(
-            DescribeChanges(blind, blind.Says(0, Leader(1, 5, [1, 2, 3]))),
-            line => line.StartsWith("leader", StringComparison.Ordinal)
+        Assert.DoesNotContain(DescribeChanges(blind, blind.Says(0, Leader(1, 5, [1, 2, 3]))), line =>
+            line.StartsWith("leader", StringComparison.Ordinal)
         );
     }
 

@@ -66,9 +66,8 @@ public sealed class HistoryFilesTests : IDisposable
         Start();
 
         Assert.Equal("11111111", Assert.Single(_archive.List()).Id);
-        Assert.Contains(
-            _log.Lines,
-            line => line.Contains("history.jsonl: 1 line is damaged", StringComparison.Ordinal)
+        Assert.Contains(_log.Lines, line =>
+            line.Contains("history.jsonl: 1 line is damaged", StringComparison.Ordinal)
         );
     }
 

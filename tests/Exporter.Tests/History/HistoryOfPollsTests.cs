@@ -12,17 +12,14 @@ public sealed class HistoryOfPollsTests
         polled.Run(5 * 60);
         var history = polled.Registry.Clusters.Single().Publication.History;
         Assert.Equal(5, history.Samples().Length);
-        Assert.All(
-            history.Samples(),
-            sample =>
-                Assert.Equal(
-                    (5UL, 0UL, 1000L, 500L),
-                    (sample.Term, sample.LagEntries, sample.TotalBytes, sample.WritableBytes)
-                )
+        Assert.All(history.Samples(), sample =>
+            Assert.Equal(
+                (5UL, 0UL, 1000L, 500L),
+                (sample.Term, sample.LagEntries, sample.TotalBytes, sample.WritableBytes)
+            )
         );
-        Assert.All(
-            history.Samples().Zip(history.Samples().Skip(1)),
-            pair => Assert.InRange((pair.Second.At - pair.First.At).TotalSeconds, 55, 65)
+        Assert.All(history.Samples().Zip(history.Samples().Skip(1)), pair =>
+            Assert.InRange((pair.Second.At - pair.First.At).TotalSeconds, 55, 65)
         );
         Assert.Equal(
             ["leader", "member", "member", "member", "switch"],
@@ -70,9 +67,8 @@ public sealed class HistoryOfPollsTests
         var kept = polled.Registry.Clusters.Single(poller => poller.Cluster.Name == "kept");
         Assert.Equal(before.Where(entry => entry.Cluster == "kept"), polled.Registry.Events(kept, 0, 100));
         Assert.Equal(2, kept.Publication.History.Samples().Length);
-        Assert.All(
-            polled.Registry.Events(polled.Registry.Clusters.First(), 0, 100),
-            entry => Assert.Equal("changed", entry.Cluster)
+        Assert.All(polled.Registry.Events(polled.Registry.Clusters.First(), 0, 100), entry =>
+            Assert.Equal("changed", entry.Cluster)
         );
     }
 

@@ -44,11 +44,8 @@ public sealed class FileWatcherTests : IDisposable
         Mount("");
         await PollAsync(() => _log.Lines.Any(line => line.Contains("cannot be used", StringComparison.Ordinal)));
         Assert.Equal("second", Secret(running));
-        Assert.Contains(
-            _log.Lines,
-            line =>
-                line.StartsWith("Error: ", StringComparison.Ordinal)
-                && line.Contains("is empty", StringComparison.Ordinal)
+        Assert.Contains(_log.Lines, line =>
+            line.StartsWith("Error: ", StringComparison.Ordinal) && line.Contains("is empty", StringComparison.Ordinal)
         );
         Assert.Contains(
             "clustermgr_exporter_config_last_reload_successful 0\n",
@@ -66,10 +63,8 @@ public sealed class FileWatcherTests : IDisposable
             await PageAsync(running),
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain(
-            _log.Lines,
-            line =>
-                line.Contains("second", StringComparison.Ordinal) || line.Contains("third", StringComparison.Ordinal)
+        Assert.DoesNotContain(_log.Lines, line =>
+            line.Contains("second", StringComparison.Ordinal) || line.Contains("third", StringComparison.Ordinal)
         );
     }
 

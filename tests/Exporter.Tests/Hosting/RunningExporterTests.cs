@@ -17,9 +17,8 @@ public sealed class RunningExporterTests
     {
         await using var running = await StartAsync("a", "b");
         await Bounded(running.ReloadAsync(() => throw new TimeoutException("the file system hangs")));
-        Assert.Contains(
-            _log.Lines,
-            line => line.StartsWith("Error: a bug in this program while it reloaded", StringComparison.Ordinal)
+        Assert.Contains(_log.Lines, line =>
+            line.StartsWith("Error: a bug in this program while it reloaded", StringComparison.Ordinal)
         );
         Assert.Contains(
             "clustermgr_exporter_config_last_reload_successful 0\n",
@@ -61,15 +60,13 @@ public sealed class RunningExporterTests
             )
         );
         Assert.Equal(9, running.Registry.Clusters.Count());
-        Assert.Contains(
-            _log.Lines,
-            line =>
-                line.StartsWith(
-                    "Warning: 27 members in 9 clusters need up to 170 file descriptors (3 a member, 1 for each "
-                        + "scheduler, 64 of its own, 16 for scrapes), and "
-                        + "this process may open 150: raise the limit (LimitNOFILE=170 ",
-                    StringComparison.Ordinal
-                )
+        Assert.Contains(_log.Lines, line =>
+            line.StartsWith(
+                "Warning: 27 members in 9 clusters need up to 170 file descriptors (3 a member, 1 for each "
+                    + "scheduler, 64 of its own, 16 for scrapes), and "
+                    + "this process may open 150: raise the limit (LimitNOFILE=170 ",
+                StringComparison.Ordinal
+            )
         );
     }
 
@@ -79,9 +76,8 @@ public sealed class RunningExporterTests
     public async Task ReloadThatFailsHalfwayKeepsTheOldAlertingConfiguration()
     {
         var time = new FakeTimeProvider();
-        var registry = new TestExporter(
-            time,
-            cluster => cluster.Name == "b" ? throw new InvalidDataException("ca.pem is gone") : new HttpClientHandler()
+        var registry = new TestExporter(time, cluster =>
+            cluster.Name == "b" ? throw new InvalidDataException("ca.pem is gone") : new HttpClientHandler()
         )
         {
             Log = _log.Logger,
@@ -89,15 +85,11 @@ public sealed class RunningExporterTests
         await using var config = new ActiveConfig(Config("a"), registry, Limit, time, _log.Logger);
         await config.StartAsync(null);
         var applied = new List<AlertingConfig?>();
-        await config.StartAlertingAsync(
-            null,
-            (_, alerting) =>
-                () =>
-                {
-                    applied.Add(alerting);
-                    return Task.CompletedTask;
-                }
-        );
+        await config.StartAlertingAsync(null, (_, alerting) => () =>
+            {
+                applied.Add(alerting);
+                return Task.CompletedTask;
+            });
         var other = new AlertingConfig { Alertmanagers = [] };
 
         Assert.False(await config.ReloadAsync(() => new ConfigResult(Config("a", "b"), [], []) { Alerting = other }));

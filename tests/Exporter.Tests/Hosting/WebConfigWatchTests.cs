@@ -33,9 +33,8 @@ public sealed class WebConfigWatchTests : IDisposable
                 + "read again within 10 s"
         );
         Assert.Equal((HttpStatusCode.Unauthorized, HttpStatusCode.OK), await AskAsync(running, "first", "second"));
-        Assert.Contains(
-            _log.Lines,
-            line => line.Contains($"{File}:1: what \"alice\" has is not a bcrypt hash", StringComparison.Ordinal)
+        Assert.Contains(_log.Lines, line =>
+            line.Contains($"{File}:1: what \"alice\" has is not a bcrypt hash", StringComparison.Ordinal)
         );
         Assert.Contains(
             "config_last_reload_successful 0",

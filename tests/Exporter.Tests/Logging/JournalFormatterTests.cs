@@ -19,19 +19,12 @@ public sealed class JournalFormatterTests
     public void EachLogLineBeginsWithItsSyslogPriority() =>
         Assert.Equal(
             "<7>\n<7>\n<6>\n<4>\n<3>\n<2>\n",
-            Regex.Replace(
-                Lines.Of(
-                    new JournalFormatter(new LogfmtFormatter(false)),
-                    log =>
+            Regex.Replace(Lines.Of(new JournalFormatter(new LogfmtFormatter(false)), log =>
+                {
+                    foreach (var level in Enum.GetValues<LogEventLevel>())
                     {
-                        foreach (var level in Enum.GetValues<LogEventLevel>())
-                        {
-                            log.Write(level, "a line");
-                        }
+                        log.Write(level, "a line");
                     }
-                ),
-                "ts=.*",
-                ""
-            )
+                }), "ts=.*", "")
         );
 }

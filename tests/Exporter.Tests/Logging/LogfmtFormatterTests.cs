@@ -72,15 +72,13 @@ public sealed class LogfmtFormatterTests
         Assert.Equal(
             "ts=2026-01-02T03:04:05.678Z level=warn msg=hi a_b=4 field_msg=2 field_ts=3 logger=Some.Class "
                 + "member_name=1\n",
-            Lines.Of(
-                false,
-                log =>
-                    log.ForContext("SourceContext", "Some.Class")
-                        .ForContext("MemberName", 1)
-                        .ForContext("Msg", 2)
-                        .ForContext("ts", 3)
-                        .ForContext("a b", 4)
-                        .Warning("hi")
+            Lines.Of(false, log =>
+                log.ForContext("SourceContext", "Some.Class")
+                    .ForContext("MemberName", 1)
+                    .ForContext("Msg", 2)
+                    .ForContext("ts", 3)
+                    .ForContext("a b", 4)
+                    .Warning("hi")
             )
         );
 
@@ -89,16 +87,14 @@ public sealed class LogfmtFormatterTests
         Assert.Equal(
             "ts=2026-01-02T03:04:05.678Z level=info msg=x b=true d=1.5 "
                 + "l=18446744073709551615 n=null s=[1,2] t=00:00:05\n",
-            Lines.Of(
-                false,
-                log =>
-                    log.ForContext("l", ulong.MaxValue)
-                        .ForContext("d", 1.5)
-                        .ForContext("b", true)
-                        .ForContext("n", null)
-                        .ForContext("t", TimeSpan.FromSeconds(5))
-                        .ForContext("s", new[] { 1, 2 })
-                        .Information("x")
+            Lines.Of(false, log =>
+                log.ForContext("l", ulong.MaxValue)
+                    .ForContext("d", 1.5)
+                    .ForContext("b", true)
+                    .ForContext("n", null)
+                    .ForContext("t", TimeSpan.FromSeconds(5))
+                    .ForContext("s", new[] { 1, 2 })
+                    .Information("x")
             )
         );
 
@@ -107,9 +103,8 @@ public sealed class LogfmtFormatterTests
         Assert.Equal(
             "ts=2026-01-02T03:04:05.678Z level=warn msg=failed "
                 + "err=\"InvalidOperationException: outer\\nline <- IOException: no space\"\n",
-            Lines.Of(
-                false,
-                log => log.Warning(new InvalidOperationException("outer\nline", new IOException("no space")), "failed")
+            Lines.Of(false, log =>
+                log.Warning(new InvalidOperationException("outer\nline", new IOException("no space")), "failed")
             )
         );
 
@@ -118,14 +113,12 @@ public sealed class LogfmtFormatterTests
     [InlineData(false, true)]
     public void TheStackIsShownAtDebugLevelAndForErrors(bool withStacks, bool asError)
     {
-        var line = Lines.Of(
-            withStacks,
-            log =>
-                log.Write(
-                    asError ? Serilog.Events.LogEventLevel.Error : Serilog.Events.LogEventLevel.Warning,
-                    Thrown(),
-                    "failed"
-                )
+        var line = Lines.Of(withStacks, log =>
+            log.Write(
+                asError ? Serilog.Events.LogEventLevel.Error : Serilog.Events.LogEventLevel.Warning,
+                Thrown(),
+                "failed"
+            )
         );
         var fields = LogfmtReader.Read(line.TrimEnd('\n'));
         Assert.Equal(["ts", "level", "msg", "err", "stack"], fields.Select(field => field.Key));

@@ -34,15 +34,11 @@ public sealed class CatalogueTests
         );
 
     [Fact]
-    public void ClusterMetricsHaveTheClustermgrPrefixAndClusterAsFirstLabel() =>
-        Assert.All(
-            Catalogue.Cluster,
-            entry =>
-            {
-                Assert.Equal("cluster", entry.Family.Labels[0]);
-                Assert.StartsWith("clustermgr_", entry.Family.Name, StringComparison.Ordinal);
-            }
-        );
+    public void ClusterMetricsHaveTheClustermgrPrefixAndClusterAsFirstLabel() => Assert.All(Catalogue.Cluster, entry =>
+        {
+            Assert.Equal("cluster", entry.Family.Labels[0]);
+            Assert.StartsWith("clustermgr_", entry.Family.Name, StringComparison.Ordinal);
+        });
 
     /// <summary>The exception is clustermgr_exporter_cluster_*, which describes clusters that are no longer
     /// polled.</summary>
@@ -96,16 +92,12 @@ public sealed class CatalogueTests
         {
             Assert.Equal(series.Help, rendered[series.Name].Help);
             Assert.NotEmpty(rendered[series.Name].Samples);
-            Assert.All(
-                rendered[series.Name].Samples,
-                sample =>
-                    Assert.Equal(
-                        series.Labels,
-                        // Ignore "le" on histogram buckets, and the configured label "region" on
-                        // clustermgr_cluster_info.
-                        sample.Labels.Select(label => label.Name).Where(name => name is not ("le" or "region"))
-                    )
-            );
+            Assert.All(rendered[series.Name].Samples, sample => Assert.Equal(
+                    series.Labels,
+                    // Ignore "le" on histogram buckets, and the configured label "region" on
+                    // clustermgr_cluster_info.
+                    sample.Labels.Select(label => label.Name).Where(name => name is not ("le" or "region"))
+                ));
         }
     }
 

@@ -61,9 +61,8 @@ public sealed class LabelTextTests
 
     private static bool Survives(string first, string second)
     {
-        var family = new FamilyRenderer<int>(
-            new Family("a", "cluster b c", "help", ""),
-            (lines, _) => lines.Add(true, second, first)
+        var family = new FamilyRenderer<int>(new Family("a", "cluster b c", "help", ""), (lines, _) =>
+            lines.Add(true, second, first)
         );
         var lines = new LineWriter(first);
         byte[] page = [.. family.Family.Header(MetricsFormat.Text004), .. lines.Render(family, 0)];

@@ -39,13 +39,8 @@ public sealed class MetricsBodyTests
     {
         foreach (var format in Enum.GetValues<MetricsFormat>())
         {
-            Assert.All(
-                Samples.Scrape(format).Families,
-                family =>
-                    Assert.Contains(
-                        ExporterSeries.All,
-                        series => series.Name == family.Name || series.Bare == family.Name
-                    )
+            Assert.All(Samples.Scrape(format).Families, family =>
+                Assert.Contains(ExporterSeries.All, series => series.Name == family.Name || series.Bare == family.Name)
             );
         }
     }

@@ -23,20 +23,11 @@ public sealed class ClusterRegistryTests
         const int clusters = 1_000;
         var clock = new ManualClock();
         var members = new List<ScriptedMembers>();
-        var polled = new PollingFixture(
-            clock: clock,
-            transport: _ =>
-            {
-                members.Add(new ScriptedMembers(clock));
-                return members[^1];
-            }
-        )
+        var polled = new PollingFixture(clock: clock, transport: _ =>
         {
-            Config = new ExporterConfig
-            {
-                Clusters = [.. Enumerable.Range(0, clusters).Select(i => PollingFixture.Cluster($"c{i}", "a"))],
-            },
-        };
+            members.Add(new ScriptedMembers(clock));
+            return members[^1];
+        }) { Config = new ExporterConfig { Clusters = [.. Enumerable.Range(0, clusters).Select(i => PollingFixture.Cluster($"c{i}", "a"))] } };
         polled.Start();
         for (var i = 0; i < 130; i++)
         {
@@ -67,16 +58,13 @@ public sealed class ClusterRegistryTests
     {
         var clock = new ManualClock();
         var isDown = false;
-        var polled = new PollingFixture(
-            clock: clock,
-            transport: cluster => new ScriptedMembers(clock)
-            {
-                Instead = (_, _, _) =>
-                    isDown && cluster.Name != "healthy"
-                        ? throw ScriptedMembers.Refused
-                        : Task.FromResult<(int, string)?>(null),
-            }
-        )
+        var polled = new PollingFixture(clock: clock, transport: cluster => new ScriptedMembers(clock)
+        {
+            Instead = (_, _, _) =>
+                isDown && cluster.Name != "healthy"
+                    ? throw ScriptedMembers.Refused
+                    : Task.FromResult<(int, string)?>(null),
+        })
         {
             Config = Config([.. Enumerable.Range(1, silent).Select(i => $"c{i} abc"), "healthy abc"]),
         };

@@ -221,9 +221,8 @@ public sealed class PollingTests
         polled.Members.Instead = (_, path, _) =>
             broken && path == "/stat" ? throw new InvalidOperationException("a bug") : Healthy;
         polled.Start().Run(1);
-        Assert.Contains(
-            polled.Log.Lines,
-            line => line.StartsWith("Error: a poll failed because of a bug in this program", StringComparison.Ordinal)
+        Assert.Contains(polled.Log.Lines, line =>
+            line.StartsWith("Error: a poll failed because of a bug in this program", StringComparison.Ordinal)
         );
         broken = false;
         polled.Run(5);

@@ -129,10 +129,10 @@ public sealed class ProxiedClusterTests : SimulatedPolling
     }
 
     private void StartBehindProxy() =>
-        Start(
-            new() { FirstLeader = 1, BlobnodesPerIdc = 4 },
-            proxy: cluster => new ForwardProxy(cluster) { HasNoRoute = host => _hasNoRoute && host == Follower }
-        );
+        Start(new() { FirstLeader = 1, BlobnodesPerIdc = 4 }, proxy: cluster => new ForwardProxy(cluster)
+        {
+            HasNoRoute = host => _hasNoRoute && host == Follower,
+        });
 
     private PageText PlayUntilPaged(string fault)
     {

@@ -12,28 +12,23 @@ public sealed class ReloadedStateTests
     private readonly PollingFixture _polled;
     private bool _quorum = true;
 
-    public ReloadedStateTests() =>
-        _polled = new PollingFixture(
-            clock: _clock,
-            transport: _ =>
-            {
-                var members = new ScriptedMembers(_clock);
-                members.Instead = (_, path, ct) =>
-                    path switch
-                    {
-                        _ when !_quorum && path != "/stat" => members.HangAsync(ct),
-                        _ when path.StartsWith("/disk/", StringComparison.Ordinal)
-                                && path.Contains("status=2", StringComparison.Ordinal)
-                                && !path.Contains("marker=7", StringComparison.Ordinal) => Task.FromResult<(
-                            int,
-                            string
-                        )?>((200, BrokenDisk)),
-                        _ => Task.FromResult<(int, string)?>(null),
-                    };
-                _made.Add(members);
-                return members;
-            }
-        );
+    public ReloadedStateTests() => _polled = new PollingFixture(clock: _clock, transport: _ =>
+        {
+            var members = new ScriptedMembers(_clock);
+            members.Instead = (_, path, ct) =>
+                path switch
+                {
+                    _ when !_quorum && path != "/stat" => members.HangAsync(ct),
+                    _ when path.StartsWith("/disk/", StringComparison.Ordinal)
+                            && path.Contains("status=2", StringComparison.Ordinal)
+                            && !path.Contains("marker=7", StringComparison.Ordinal) => Task.FromResult<(int, string)?>(
+                        (200, BrokenDisk)
+                    ),
+                    _ => Task.FromResult<(int, string)?>(null),
+                };
+            _made.Add(members);
+            return members;
+        });
 
     public static TheoryData<string> Changes =>
         ["interval", "secret", "switches", "order", "a member more", "a member less", "half of them"];
@@ -118,9 +113,8 @@ public sealed class ReloadedStateTests
             .WaitAsync(TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken);
         Assert.Empty(calm.Unwatched);
         // Removing "other" logs nothing, because that cluster had no alerts yet.
-        Assert.Single(
-            _polled.Log.Lines,
-            line => line.Contains("removed from the configuration", StringComparison.Ordinal)
+        Assert.Single(_polled.Log.Lines, line =>
+            line.Contains("removed from the configuration", StringComparison.Ordinal)
         );
     }
 

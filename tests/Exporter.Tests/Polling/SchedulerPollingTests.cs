@@ -54,9 +54,8 @@ public sealed class SchedulerPollingTests : IDisposable
 
         polled.Run(400);
         Assert.Empty(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
-        Assert.Contains(
-            polled.Log.Lines,
-            line => line.Contains("disk is repaired, was repairing (for at least ", default)
+        Assert.Contains(polled.Log.Lines, line =>
+            line.Contains("disk is repaired, was repairing (for at least ", default)
         );
     }
 

@@ -38,10 +38,8 @@ public sealed class SparedSwitchTests : IDisposable
         var polled = Polled();
         polled.Run(60);
         _read.Clear();
-        Watch(
-            polled,
-            3600,
-            () => Assert.All(ReportedSwitches, key => Assert.Equal(SwitchState.Enabled, State(polled, key)))
+        Watch(polled, 3600, () =>
+            Assert.All(ReportedSwitches, key => Assert.Equal(SwitchState.Enabled, State(polled, key)))
         );
         foreach (var key in TaskSwitches.Keys)
         {
@@ -110,10 +108,8 @@ public sealed class SparedSwitchTests : IDisposable
         polled.Run(123);
         _cluster.SetService("SCHEDULER", online: false);
         _read.Clear();
-        Watch(
-            polled,
-            600,
-            () => Assert.All(ReportedSwitches, key => Assert.Equal(SwitchState.Enabled, State(polled, key)))
+        Watch(polled, 600, () =>
+            Assert.All(ReportedSwitches, key => Assert.Equal(SwitchState.Enabled, State(polled, key)))
         );
         Assert.All(ReportedSwitches, key => Assert.InRange(_read.Count(read => read == key), 18, 22));
     }
@@ -176,10 +172,8 @@ public sealed class SparedSwitchTests : IDisposable
         var polled = Polled(config => config with { SchedulerInterval = TimeSpan.FromMinutes(5) });
         polled.Run(400);
         _read.Clear();
-        Watch(
-            polled,
-            600,
-            () => Assert.All(ReportedSwitches, key => Assert.Equal(SwitchState.Enabled, State(polled, key)))
+        Watch(polled, 600, () =>
+            Assert.All(ReportedSwitches, key => Assert.Equal(SwitchState.Enabled, State(polled, key)))
         );
         Assert.All(ReportedSwitches, key => Assert.InRange(_read.Count(read => read == key), 16, 22));
     }

@@ -160,12 +160,10 @@ public sealed class VersionTests : SimulatedPolling
     public void ANewExporterWaitsForTheFirstHeartbeatsToo()
     {
         var onlyEmpty = true;
-        Start(
-            new() { BlobnodesPerIdc = 1, DisksPerBlobnode = 4 },
-            instead: path =>
-                onlyEmpty && path == "/disk/list?status=1&count=200"
-                    ? $$"""{"marker":9,"disks":[{{string.Join(',', Enumerable.Range(1, 12).Select(Empty))}}]}"""
-                    : null
+        Start(new() { BlobnodesPerIdc = 1, DisksPerBlobnode = 4 }, instead: path =>
+            onlyEmpty && path == "/disk/list?status=1&count=200"
+                ? $$"""{"marker":9,"disks":[{{string.Join(',', Enumerable.Range(1, 12).Select(Empty))}}]}"""
+                : null
         );
         Assert.Null(Analysis.Snapshot.HostChunks);
 

@@ -119,9 +119,8 @@ public sealed class VolumeRiskTests : SimulatedPolling
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void CodeModesOfManyVolumesAreReadUntilTheRiskIsExact()
     {
-        Start(
-            new() { Volumes = 20_400 },
-            instead: path => path == "/config/get?key=code_mode" ? Modes("EC6P6", "EC12P4") : null
+        Start(new() { Volumes = 20_400 }, instead: path =>
+            path == "/config/get?key=code_mode" ? Modes("EC6P6", "EC12P4") : null
         );
 
         Play("host z0 off", seconds: 200);
@@ -152,10 +151,8 @@ public sealed class VolumeRiskTests : SimulatedPolling
     [Fact]
     public void VolumesAreNotListedWhenThereIsOnlyOneCodeMode()
     {
-        Start(
-            new(),
-            instead: path =>
-                path == "/config/get?key=code_mode" ? """ "[{\"mode_name\":\"EC6P6\",\"enable\":true}]" """ : null
+        Start(new(), instead: path =>
+            path == "/config/get?key=code_mode" ? """ "[{\"mode_name\":\"EC6P6\",\"enable\":true}]" """ : null
         );
 
         Play("host 1 off", seconds: 30);

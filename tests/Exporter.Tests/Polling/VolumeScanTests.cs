@@ -95,9 +95,8 @@ public sealed class VolumeScanTests : IDisposable
         _asked.Clear();
         polled.Run(620);
         Assert.Equal(7, _asked.Count); // after 10 minutes instead of 60
-        var finding = Assert.Single(
-            polled.Analysis.FindAlerts(),
-            alert => alert is { Name: "DataAtRisk", Subject: "volumes" }
+        var finding = Assert.Single(polled.Analysis.FindAlerts(), alert =>
+            alert is { Name: "DataAtRisk", Subject: "volumes" }
         );
         Assert.Contains("The worst volume has no parity left (", finding.Sentence, StringComparison.Ordinal);
         disks.ForEach(disk => _cluster.SetDisk(disk, SimulatedDiskStatus.Normal));

@@ -161,9 +161,8 @@ public sealed class ReleasedTests
         var known = today.Distinct().Select(Split).ToLookup(words => (words[0], words[1]));
 
         Assert.NotEmpty(released);
-        Assert.All(
-            released.Select(Split),
-            words => Assert.True(known[(words[0], words[1])].Any(kept => !words.Except(kept).Any()), "it is gone")
+        Assert.All(released.Select(Split), words =>
+            Assert.True(known[(words[0], words[1])].Any(kept => !words.Except(kept).Any()), "it is gone")
         );
 
         static string[] Split(string line) => line.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);

@@ -76,9 +76,8 @@ public sealed class UpgradeTests : IDisposable
 
         Assert.Equal(ExitCodes.Done, cli.Run($"init 10.0.0.1 --output={_folder.Path} {flag}").Exit);
 
-        Assert.All(
-            Directory.GetFiles(_folder.Path, "*.yaml").Select(File.ReadAllText).Append(cli.Screen),
-            text => Assert.DoesNotMatch("profile|classic|compact", text)
+        Assert.All(Directory.GetFiles(_folder.Path, "*.yaml").Select(File.ReadAllText).Append(cli.Screen), text =>
+            Assert.DoesNotMatch("profile|classic|compact", text)
         );
     }
 

@@ -19,9 +19,8 @@ public sealed class ScenarioTests
         foreach (var scenario in Scenario.All)
         {
             // Steps at time zero only set up the initial state.
-            Assert.All(
-                scenario.Steps.Where(step => step.At > TimeSpan.Zero),
-                step => Assert.True(step.At >= TimeSpan.FromSeconds(20), scenario.Name)
+            Assert.All(scenario.Steps.Where(step => step.At > TimeSpan.Zero), step =>
+                Assert.True(step.At >= TimeSpan.FromSeconds(20), scenario.Name)
             );
             Assert.Equal(scenario.Steps.OrderBy(s => s.At), scenario.Steps);
             Assert.NotEmpty(scenario.LookFor);

@@ -119,9 +119,12 @@ public sealed class ClusterVerdictTests
         [
             unread with
             {
-                Analysis = Stages.Analyze(
-                    unread.Snapshot,
-                    clients: stage => stage with { Reads = unreadable, Latest = (stage.Writes, unreadable) }
+                Analysis = Stages.Analyze(unread.Snapshot, clients: stage =>
+                    stage with
+                    {
+                        Reads = unreadable,
+                        Latest = (stage.Writes, unreadable),
+                    }
                 ),
             },
             // An unreachable cluster ranks high, because its clients may be affected.
@@ -134,9 +137,12 @@ public sealed class ClusterVerdictTests
             // An election has no client impact, and ends on its own.
             leaderless with
             {
-                Analysis = Stages.Analyze(
-                    leaderless.Snapshot,
-                    clients: stage => stage with { Writes = atRisk, Latest = (atRisk, null) }
+                Analysis = Stages.Analyze(leaderless.Snapshot, clients: stage =>
+                    stage with
+                    {
+                        Writes = atRisk,
+                        Latest = (atRisk, null),
+                    }
                 ),
             },
             PageWithAlerts(Ticket, Ticket),

@@ -65,13 +65,10 @@ public sealed class StoredFilesTests
         Assert.Empty(Directory.GetFiles(folder.Path, "*.unread*"));
         Assert.Equal(form.Split('-')[0], restored.Files);
         // No program has ever read the field felt.
-        Assert.All(
-            lines,
-            line =>
-                Assert.All(
-                    GetValues(line.Text).Except(GetValues(Rewrite(line.File, line.Text))),
-                    lost => Assert.Contains(".felt = ", lost, StringComparison.Ordinal)
-                )
+        Assert.All(lines, line =>
+            Assert.All(GetValues(line.Text).Except(GetValues(Rewrite(line.File, line.Text))), lost =>
+                Assert.Contains(".felt = ", lost, StringComparison.Ordinal)
+            )
         );
     }
 

@@ -59,85 +59,72 @@ internal sealed record AnswerTimeline(string What, IReadOnlyList<(double T, stri
     /// <summary>Returns a function that summarizes a /stat response as raft role, term, leader, transferee and
     /// peers.</summary>
     public static Func<RecordedAnswer, string> Raft(ulong firstTerm) =>
-        answer =>
-            Failure(answer)
-            ?? Summary(
-                answer,
-                stat =>
-                {
-                    var raft = stat.GetProperty("raft_status");
-                    var peers = raft.GetProperty("peers");
-                    var rows =
-                        peers.ValueKind == JsonValueKind.Null
-                            ? ["-"]
-                            : peers
-                                .EnumerateArray()
-                                .OrderBy(p => p.GetProperty("id").GetUInt64())
-                                .Select(p =>
-                                    $"{p.GetProperty("id")}:{p.GetProperty("state").GetString()}"
-                                    + (p.GetProperty("active").GetBoolean() ? "+" : "!")
-                                    + (p.GetProperty("paused").GetBoolean() ? "P" : "")
-                                );
-                    return $"{Either(raft, "raft_state", "raftState").GetString()} of "
-                        + $"{Either(raft, "node_id", "nodeId")} "
-                        + $"term {raft.GetProperty("term").GetUInt64() - firstTerm} leader "
-                        + $"{raft.GetProperty("leader")} "
-                        + $"transferee {raft.GetProperty("transferee")} peers {string.Join(' ', rows)}";
-                }
-            );
+        answer => Failure(answer) ?? Summary(answer, stat =>
+            {
+                var raft = stat.GetProperty("raft_status");
+                var peers = raft.GetProperty("peers");
+                var rows =
+                    peers.ValueKind == JsonValueKind.Null
+                        ? ["-"]
+                        : peers
+                            .EnumerateArray()
+                            .OrderBy(p => p.GetProperty("id").GetUInt64())
+                            .Select(p =>
+                                $"{p.GetProperty("id")}:{p.GetProperty("state").GetString()}"
+                                + (p.GetProperty("active").GetBoolean() ? "+" : "!")
+                                + (p.GetProperty("paused").GetBoolean() ? "P" : "")
+                            );
+                return $"{Either(raft, "raft_state", "raftState").GetString()} of "
+                    + $"{Either(raft, "node_id", "nodeId")} "
+                    + $"term {raft.GetProperty("term").GetUInt64() - firstTerm} leader "
+                    + $"{raft.GetProperty("leader")} "
+                    + $"transferee {raft.GetProperty("transferee")} peers {string.Join(' ', rows)}";
+            });
 
     /// <summary>Summarizes the disk and volume counts of a successful /stat response.</summary>
-    public static string Disks(RecordedAnswer answer) =>
-        Summary(
-            answer,
-            stat =>
-            {
-                var space = stat.GetProperty("space_stat");
-                var rows = space
-                    .GetProperty("disk_stat_infos")
-                    .EnumerateArray()
-                    .Select(row =>
-                        string.Join(
-                            ' ',
-                            row.EnumerateObject()
-                                .Where(f => !f.Name.Contains("chunk", StringComparison.Ordinal))
-                                .Select(f => $"{f.Name}={f.Value}")
-                        )
-                    );
-                var volumes = stat.GetProperty("volume_stat").GetProperty("total_volume");
-                return $"{string.Join(';', rows)} disks {space.GetProperty("total_disk")} volumes {volumes} "
-                    + (space.GetProperty("writable_space").GetInt64() > 0 ? "writable" : "not writable");
-            }
-        );
+    public static string Disks(RecordedAnswer answer) => Summary(answer, stat =>
+        {
+            var space = stat.GetProperty("space_stat");
+            var rows = space
+                .GetProperty("disk_stat_infos")
+                .EnumerateArray()
+                .Select(row =>
+                    string.Join(
+                        ' ',
+                        row.EnumerateObject()
+                            .Where(f => !f.Name.Contains("chunk", StringComparison.Ordinal))
+                            .Select(f => $"{f.Name}={f.Value}")
+                    )
+                );
+            var volumes = stat.GetProperty("volume_stat").GetProperty("total_volume");
+            return $"{string.Join(';', rows)} disks {space.GetProperty("total_disk")} volumes {volumes} "
+                + (space.GetProperty("writable_space").GetInt64() > 0 ? "writable" : "not writable");
+        });
 
     /// <summary>Summarizes a /disk/list response as the ID, status and read-only flag of each disk.</summary>
     public static string DiskList(RecordedAnswer answer) =>
         Failure(answer)
-        ?? Summary(
-            answer,
-            page =>
-                string.Join(
-                    ' ',
-                    page.GetProperty("disks")
-                        .EnumerateArray()
-                        .Select(d =>
-                            $"{d.GetProperty("disk_id")}:{d.GetProperty("status")}"
-                            + (d.GetProperty("readonly").GetBoolean() ? "R" : "")
-                        )
-                )
-                + " marker "
-                + page.GetProperty("marker")
+        ?? Summary(answer, page =>
+            string.Join(
+                ' ',
+                page.GetProperty("disks")
+                    .EnumerateArray()
+                    .Select(d =>
+                        $"{d.GetProperty("disk_id")}:{d.GetProperty("status")}"
+                        + (d.GetProperty("readonly").GetBoolean() ? "R" : "")
+                    )
+            )
+            + " marker "
+            + page.GetProperty("marker")
         );
 
     /// <summary>Summarizes a /service/list response as the sorted service names.</summary>
     public static string Services(RecordedAnswer answer) =>
         Failure(answer)
-        ?? Summary(
-            answer,
-            page =>
-                page.GetProperty("nodes") is { ValueKind: JsonValueKind.Array } nodes
-                    ? string.Join(' ', nodes.EnumerateArray().Select(n => n.GetProperty("name").GetString()).Order())
-                    : "null"
+        ?? Summary(answer, page =>
+            page.GetProperty("nodes") is { ValueKind: JsonValueKind.Array } nodes
+                ? string.Join(' ', nodes.EnumerateArray().Select(n => n.GetProperty("name").GetString()).Order())
+                : "null"
         );
 
     /// <summary>Returns the status and the whole body, or the kind of failure.</summary>

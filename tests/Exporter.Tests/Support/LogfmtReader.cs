@@ -15,21 +15,16 @@ internal static class LogfmtReader
 
     // A JSON reader would reject an unpaired surrogate, which a log line may contain.
     private static string ValueOf(string value) =>
-        value.StartsWith('"')
-            ? Regex.Replace(
-                value[1..^1],
-                @"\\(u(?<hex>[0-9A-F]{4})|(?<one>.))",
-                match =>
-                    match.Groups["hex"].Success
-                        ? ((char)Convert.ToInt32(match.Groups["hex"].Value, 16)).ToString()
-                        : match.Groups["one"].Value switch
-                        {
-                            "n" => "\n",
-                            "r" => "\r",
-                            "t" => "\t",
-                            "f" => "\f",
-                            var other => other,
-                        }
-            )
-            : value;
+        value.StartsWith('"') ? Regex.Replace(value[1..^1], @"\\(u(?<hex>[0-9A-F]{4})|(?<one>.))", match => match
+                    .Groups["hex"]
+                    .Success
+                    ? ((char)Convert.ToInt32(match.Groups["hex"].Value, 16)).ToString()
+                    : match.Groups["one"].Value switch
+                    {
+                        "n" => "\n",
+                        "r" => "\r",
+                        "t" => "\t",
+                        "f" => "\f",
+                        var other => other,
+                    }) : value;
 }

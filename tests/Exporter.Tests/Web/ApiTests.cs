@@ -54,9 +54,8 @@ public sealed class ApiTests
         Assert.Equal(name, detail.GetProperty("cluster").GetProperty("name").GetString());
         Assert.Equal(name, Names(await site.JsonAsync(Clusters))[1]);
         var events = await site.JsonAsync($"{Events}?cluster={Uri.EscapeDataString(name)}");
-        Assert.All(
-            events.GetProperty("events").EnumerateArray(),
-            entry => Assert.Equal(name, entry.GetProperty("cluster").GetString())
+        Assert.All(events.GetProperty("events").EnumerateArray(), entry =>
+            Assert.Equal(name, entry.GetProperty("cluster").GetString())
         );
         Assert.Equal(5, events.GetProperty("events").GetArrayLength());
     }
@@ -82,17 +81,15 @@ public sealed class ApiTests
             clock
         ));
         var detail = (await site.JsonAsync($"{Clusters}/prod-z0")).GetProperty("cluster");
-        Assert.All(
-            detail.GetProperty("memberList").EnumerateArray(),
-            member =>
-                Assert.Equal(
-                    ($"{Index}", $"{Index}", $"{ulong.MaxValue}"),
-                    (
-                        member.GetProperty("commit").GetString(),
-                        member.GetProperty("applied").GetString(),
-                        member.GetProperty("term").GetString()
-                    )
+        Assert.All(detail.GetProperty("memberList").EnumerateArray(), member =>
+            Assert.Equal(
+                ($"{Index}", $"{Index}", $"{ulong.MaxValue}"),
+                (
+                    member.GetProperty("commit").GetString(),
+                    member.GetProperty("applied").GetString(),
+                    member.GetProperty("term").GetString()
                 )
+            )
         );
         Assert.Equal(
             $"{ulong.MaxValue}",

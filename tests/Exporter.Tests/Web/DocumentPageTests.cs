@@ -22,10 +22,8 @@ public sealed class DocumentPageTests
             .Select(alert => alert.Groups[1].Value)
             .ToList();
         Assert.InRange(alerts.Count, 40, 200);
-        Assert.All(
-            alerts,
-            alert =>
-                Assert.Contains($"<h2 id=\"{alert.ToLowerInvariant()}\">{alert}</h2>", page, StringComparison.Ordinal)
+        Assert.All(alerts, alert =>
+            Assert.Contains($"<h2 id=\"{alert.ToLowerInvariant()}\">{alert}</h2>", page, StringComparison.Ordinal)
         );
         var ids = Regex.Matches(page, " id=\"([^\"]*)\"").Select(id => id.Groups[1].Value).ToList();
         Assert.Equal(ids.Distinct(), ids);

@@ -96,14 +96,12 @@ public sealed class MetricsTearingTests
             Match = stamp,
         };
         return new ClusterStatus(
-            Stages.Analyze(
-                Samples.Snapshot(cluster, member),
-                raft: stage =>
-                    stage with
-                    {
-                        Peers = [new(peer, IsLeader: false, Member: null)],
-                        QuorumMargin = (int)stamp,
-                    }
+            Stages.Analyze(Samples.Snapshot(cluster, member), raft: stage =>
+                stage with
+                {
+                    Peers = [new(peer, IsLeader: false, Member: null)],
+                    QuorumMargin = (int)stamp,
+                }
             )
         );
     }

@@ -12,9 +12,8 @@ public sealed class ServerOptionsTests
     {
         var asked = 0;
         var good = true;
-        await using var site = await StartAsync(
-            new([LoopbackAddress], "/metrics") { EnableLifecycle = true },
-            () => Task.FromResult(++asked > 0 && good)
+        await using var site = await StartAsync(new([LoopbackAddress], "/metrics") { EnableLifecycle = true }, () =>
+            Task.FromResult(++asked > 0 && good)
         );
         foreach (var method in (HttpMethod[])[HttpMethod.Post, HttpMethod.Put])
         {

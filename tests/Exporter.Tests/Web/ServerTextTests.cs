@@ -47,9 +47,8 @@ public sealed class ServerTextTests
             var html = await site.TextAsync(path);
             Assert.Contains(HtmlEncoder.Default.Encode("<script>"), html, StringComparison.Ordinal);
             Assert.DoesNotContain("<script>", html, StringComparison.Ordinal);
-            Assert.All(
-                Regex.Matches(html, "<code[^>]*>([a-z-]+ [^<]*pwd[^<]*)"),
-                code => AssertIsQuoted(WebUtility.HtmlDecode(code.Groups[1].Value))
+            Assert.All(Regex.Matches(html, "<code[^>]*>([a-z-]+ [^<]*pwd[^<]*)"), code =>
+                AssertIsQuoted(WebUtility.HtmlDecode(code.Groups[1].Value))
             );
         }
 
@@ -116,9 +115,8 @@ public sealed class ServerTextTests
                 RedirectStandardOutput = true,
             }
         )!;
-        Assert.Contains(
-            shell.StandardOutput.ReadToEnd().Split('\0'),
-            word => word.Contains(Hostile, StringComparison.Ordinal)
+        Assert.Contains(shell.StandardOutput.ReadToEnd().Split('\0'), word =>
+            word.Contains(Hostile, StringComparison.Ordinal)
         );
     }
 

@@ -24,12 +24,8 @@ public sealed class SignalTests
         using var signalling = new SignallingSink();
         await using var log = new LoggerConfiguration().MinimumLevel.Debug().WriteTo.Sink(signalling).CreateLogger();
         var exporter = new TestExporter(TimeProvider.System) { Log = log };
-        var site = new WebEndpoints(
-            options,
-            exporter.Registry,
-            exporter.Metrics,
-            TimeProvider.System,
-            () => Task.FromResult(false)
+        var site = new WebEndpoints(options, exporter.Registry, exporter.Metrics, TimeProvider.System, () =>
+            Task.FromResult(false)
         );
 
         await using var server = await ExporterServer.StartAsync(
@@ -84,13 +80,10 @@ public sealed class SignalTests
         }
 
         private static PosixSignalRegistration RegisterHandler(ManualResetEventSlim received) =>
-            PosixSignalRegistration.Create(
-                PosixSignal.SIGTERM,
-                signal =>
-                {
-                    signal.Cancel = true; // otherwise the signal would terminate the test process
-                    received.Set();
-                }
-            );
+            PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal =>
+            {
+                signal.Cancel = true; // otherwise the signal would terminate the test process
+                received.Set();
+            });
     }
 }

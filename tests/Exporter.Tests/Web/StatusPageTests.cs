@@ -285,14 +285,12 @@ public sealed partial class StatusPageTests
             @"<style|style=""| on[a-z]+=""|<script(?! type=""module"" src=""assets/(status|runbooks)\.js""></script>)",
             page
         );
-        Assert.All(
-            Addresses().Matches(page),
-            address =>
-                Assert.Matches(
-                    @"^(\./|\?|#|assets/|api/|runbooks|"
-                        + @"(alerting(-reference)?|metrics|operations|sidecars|upgrading|limits)\.md)",
-                    address.Groups[1].Value
-                )
+        Assert.All(Addresses().Matches(page), address =>
+            Assert.Matches(
+                @"^(\./|\?|#|assets/|api/|runbooks|"
+                    + @"(alerting(-reference)?|metrics|operations|sidecars|upgrading|limits)\.md)",
+                address.Groups[1].Value
+            )
         );
         Assert.Equal([], Unclosed(page));
     }
@@ -382,34 +380,20 @@ public sealed partial class StatusPageTests
     public async Task ListIsSortedWorstFirstAndCanBeFilteredToClustersWithAlerts()
     {
         var clock = new ManualClock();
-        var polled = new PollingFixture(
-            clock: clock,
-            transport: cluster => new ScriptedMembers(clock)
-            {
-                Instead = (member, path, _) =>
-                    cluster.Name == "worst" && member != "a"
-                        ? throw ScriptedMembers.Refused
-                        : Task.FromResult<(int, string)?>(
-                            path switch
-                            {
-                                "/config/get?key=vol_inspect" => (404, """{"error":"Not Found"}"""),
-                                "/service/list" when cluster.Name == "good" => (200, """{"nodes":null}"""),
-                                _ => null,
-                            }
-                        ),
-            }
-        )
+        var polled = new PollingFixture(clock: clock, transport: cluster => new ScriptedMembers(clock)
         {
-            Config = new ExporterConfig
-            {
-                Clusters =
-                [
-                    PollingFixture.Cluster("good", "abc"),
-                    PollingFixture.Cluster("bad", "abc"),
-                    PollingFixture.Cluster("worst", "abc"),
-                ],
-            },
-        };
+            Instead = (member, path, _) =>
+                cluster.Name == "worst" && member != "a"
+                    ? throw ScriptedMembers.Refused
+                    : Task.FromResult<(int, string)?>(
+                        path switch
+                        {
+                            "/config/get?key=vol_inspect" => (404, """{"error":"Not Found"}"""),
+                            "/service/list" when cluster.Name == "good" => (200, """{"nodes":null}"""),
+                            _ => null,
+                        }
+                    ),
+        }) { Config = new ExporterConfig { Clusters = [PollingFixture.Cluster("good", "abc"), PollingFixture.Cluster("bad", "abc"), PollingFixture.Cluster("worst", "abc")] } };
         await using var site = await StatusSite.StartAsync(polled);
         Assert.Equal(["worst", "bad", "good"], Rows(await site.TextAsync("/")));
         var page = await site.TextAsync("/?findings=1");
@@ -423,16 +407,13 @@ public sealed partial class StatusPageTests
     public async Task ListCanBeSortedByColumnAndMarksTheSortedColumn()
     {
         var clock = new ManualClock();
-        var polled = new PollingFixture(
-            clock: clock,
-            transport: cluster => new ScriptedMembers(clock)
-            {
-                Instead = (member, _, _) =>
-                    cluster.Name == "silent" || (cluster.Name == "c10" && member == "b")
-                        ? throw ScriptedMembers.Refused
-                        : Task.FromResult<(int, string)?>(null),
-            }
-        )
+        var polled = new PollingFixture(clock: clock, transport: cluster => new ScriptedMembers(clock)
+        {
+            Instead = (member, _, _) =>
+                cluster.Name == "silent" || (cluster.Name == "c10" && member == "b")
+                    ? throw ScriptedMembers.Refused
+                    : Task.FromResult<(int, string)?>(null),
+        })
         {
             Config = new ExporterConfig
             {

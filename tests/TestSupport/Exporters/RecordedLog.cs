@@ -19,8 +19,7 @@ internal sealed class RecordedLog : ILogEventSink
     public void Clear() => Volatile.Write(ref _lines, []);
 
     void ILogEventSink.Emit(LogEvent logEvent) =>
-        ImmutableInterlocked.Update(
-            ref _lines,
-            lines => lines.Add($"{logEvent.Level}: {logEvent.RenderMessage(CultureInfo.InvariantCulture)}")
+        ImmutableInterlocked.Update(ref _lines, lines =>
+            lines.Add($"{logEvent.Level}: {logEvent.RenderMessage(CultureInfo.InvariantCulture)}")
         );
 }

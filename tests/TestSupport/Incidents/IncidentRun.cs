@@ -156,11 +156,8 @@ internal sealed class IncidentRun : IDisposable
     /// <summary>Parses a time such as "2:00" (minutes and seconds) or "7:30:00" (with hours).</summary>
     public static TimeSpan Time(string text) =>
         text.Split(':')
-            .Aggregate(
-                TimeSpan.Zero,
-                (sum, part) =>
-                    (sum * 60)
-                    + TimeSpan.FromSeconds(double.Parse(part, System.Globalization.CultureInfo.InvariantCulture))
+            .Aggregate(TimeSpan.Zero, (sum, part) =>
+                (sum * 60) + TimeSpan.FromSeconds(double.Parse(part, System.Globalization.CultureInfo.InvariantCulture))
             );
 
     /// <summary>Simulates a scrape without honor_labels: the target's label wins, and the sample's label gets the

@@ -60,24 +60,17 @@ internal static class IncidentSteps
                 break;
             case ["unread", var task]:
                 // Only the leading scheduler's response contains this task.
-                run.Scheduler(
-                    from,
-                    to,
-                    body =>
+                run.Scheduler(from, to, body =>
+                {
+                    if (body["blobnode"]?[task] is { } row)
                     {
-                        if (body["blobnode"]?[task] is { } row)
-                        {
-                            row["enable"] = false;
-                        }
+                        row["enable"] = false;
                     }
-                );
+                });
                 break;
             case ["writable", var share, "less", var less, "a", "day"]:
-                run.Stat(
-                    from,
-                    to,
-                    null,
-                    stat => Writable(stat, Number(share) - (Number(less) * run.Cluster.Age.TotalDays))
+                run.Stat(from, to, null, stat =>
+                    Writable(stat, Number(share) - (Number(less) * run.Cluster.Age.TotalDays))
                 );
                 break;
             case var change:

@@ -45,11 +45,8 @@ internal static class IncidentTable
 
     public static AlertIncident Create(string[] columns)
     {
-        var incident = new AlertIncident(
-            columns[0],
-            columns[1],
-            ParseTickets(columns[2]),
-            run => IncidentSteps.Play(run, columns[3])
+        var incident = new AlertIncident(columns[0], columns[1], ParseTickets(columns[2]), run =>
+            IncidentSteps.Play(run, columns[3])
         )
         {
             Pages = ParsePages(columns[2]),

@@ -133,41 +133,27 @@ internal static class Incidents
             Members = 9,
             Shape = options => AlertIncident.Quick(options) with { Members = 4 },
             JustBelow = "PeerLagging",
-            Also = new(
-                "the-same-peers-are-ill-in-other-ways",
-                "16:00",
-                [],
-                run =>
-                {
-                    IncidentSteps.Play(run, Added("learner", 7, 8, 9));
-                    SetPeerState(run, 6, "StateSnapshot", lag: 0);
-                    SetPeerState(run, 7, "StateReplicate", lag: 900);
-                }
-            )
+            Also = new("the-same-peers-are-ill-in-other-ways", "16:00", [], run =>
             {
-                Members = 9,
-                Shape = options => AlertIncident.Quick(options) with { Members = 6 },
-            },
+                IncidentSteps.Play(run, Added("learner", 7, 8, 9));
+                SetPeerState(run, 6, "StateSnapshot", lag: 0);
+                SetPeerState(run, 7, "StateReplicate", lag: 900);
+            }) { Members = 9, Shape = options => AlertIncident.Quick(options) with { Members = 6 } },
         };
 
     /// <summary>Every 20 minutes one disk starts dropping and another breaks, and each takes hours to
     /// migrate.</summary>
     private static AlertIncident QueuesGrow =>
-        new(
-            "the-queues-of-repairs-and-drops-grow",
-            "5:00:00",
-            ["RepairQueueGrows"],
-            run =>
+        new("the-queues-of-repairs-and-drops-grow", "5:00:00", ["RepairQueueGrows"], run =>
+        {
+            foreach (var i in Enumerable.Range(0, 9))
             {
-                foreach (var i in Enumerable.Range(0, 9))
-                {
-                    IncidentSteps.Play(
-                        run,
-                        $"{(20 * i) + 2}:00 disk {i + 1} dropping; {(20 * i) + 2}:00 disk {i + 37} broken"
-                    );
-                }
+                IncidentSteps.Play(
+                    run,
+                    $"{(20 * i) + 2}:00 disk {i + 1} dropping; {(20 * i) + 2}:00 disk {i + 37} broken"
+                );
             }
-        )
+        })
         {
             Shape = options =>
                 AlertIncident.Quick(options) with
@@ -204,29 +190,16 @@ internal static class Incidents
         string.Concat(members.Select(id => $"0:20 {kind} {id}; 0:20 start {id}; "));
 
     private static void SetPeerState(IncidentRun run, ulong peer, string state, ulong lag, bool active = true) =>
-        run.Stat(
-            "2:00",
-            "16:00",
-            null,
-            stat =>
-                Peer(
-                    stat,
-                    peer,
-                    row =>
-                    {
-                        row["state"] = state;
-                        row["active"] = active;
-                        row["match"] = (ulong)Raft(stat)["commit"]! - lag;
-                    }
-                )
-        );
+        run.Stat("2:00", "16:00", null, stat => Peer(stat, peer, row =>
+            {
+                row["state"] = state;
+                row["active"] = active;
+                row["match"] = (ulong)Raft(stat)["commit"]! - lag;
+            }));
 
     private static AlertIncident Played(Scenario scenario, string often, string lasts, string alerts) =>
-        new(
-            $"scenario-{scenario.Name}{often}",
-            lasts,
-            IncidentTable.ParseTickets(alerts),
-            run => scenario.Play(run.Cluster)
+        new($"scenario-{scenario.Name}{often}", lasts, IncidentTable.ParseTickets(alerts), run =>
+            scenario.Play(run.Cluster)
         )
         {
             Pages = IncidentTable.ParsePages(alerts),

@@ -37,31 +37,26 @@ internal static class Matrix
     /// <summary>Returns the scraped series of the incident, without the healthy cluster.</summary>
     public static InputSeries Alone(AlertIncident incident) =>
         Inputs
-            .GetOrAdd(
-                incident.Name,
-                _ =>
-                    new(() =>
-                    {
-                        var series = IncidentRun.Play(
-                            incident with
-                            {
-                                DecidesTickets = true,
-                            },
-                            incident.Watching,
-                            watch: incident.Cause is { Length: > 0 } ? (Transcripts[incident.Name] = new()).Add : null,
-                            whenWorse: registry => Answers[incident.Name] = ApiAnswers.Take(registry)
-                        );
-                        return incident.Also is { } also ? series.Beside(PlaySecond(also)) : series;
-                    })
-            )
+            .GetOrAdd(incident.Name, _ => new(() =>
+                {
+                    var series = IncidentRun.Play(
+                        incident with
+                        {
+                            DecidesTickets = true,
+                        },
+                        incident.Watching,
+                        watch: incident.Cause is { Length: > 0 } ? (Transcripts[incident.Name] = new()).Add : null,
+                        whenWorse: registry => Answers[incident.Name] = ApiAnswers.Take(registry)
+                    );
+                    return incident.Also is { } also ? series.Beside(PlaySecond(also)) : series;
+                }))
             .Value;
 
     /// <summary>Returns the series of other exporters than the incident's own.</summary>
     public static InputSeries Alone(AlertIncident incident, ExporterPlacement watching) =>
         Inputs
-            .GetOrAdd(
-                $"{incident.Name} {watching}",
-                _ => new(() => IncidentRun.Play(incident.WithVariantTickets(), watching))
+            .GetOrAdd($"{incident.Name} {watching}", _ =>
+                new(() => IncidentRun.Play(incident.WithVariantTickets(), watching))
             )
             .Value;
 

@@ -48,15 +48,11 @@ internal sealed class InputSeries(TimeSpan interval)
 
     /// <summary>Returns a copy in which the given scrape failed, so every series is stale until the next
     /// scrape.</summary>
-    public InputSeries WithoutScrape(int failed) =>
-        Changed(
-            Scrapes,
-            values =>
-            {
-                values[failed] = null;
-                return values;
-            }
-        );
+    public InputSeries WithoutScrape(int failed) => Changed(Scrapes, values =>
+        {
+            values[failed] = null;
+            return values;
+        });
 
     /// <summary>Returns a copy without the earlier scrapes, as seen by a Prometheus that starts with empty
     /// storage.</summary>

@@ -228,9 +228,8 @@ internal static class ClientAnswers
     {
         // If every responding member rejects clients, any fault counts as persistent.
         var areAllRejecting = refused.Count == snapshot.Members.Count(member => member.Up);
-        return refused.Aggregate(
-            (bool?)false,
-            (isLasting, writes) => isLasting | writes.IsLasting | (areAllRejecting && writes.IsFault)
+        return refused.Aggregate((bool?)false, (isLasting, writes) =>
+            isLasting | writes.IsLasting | (areAllRejecting && writes.IsFault)
         );
     }
 

@@ -75,24 +75,14 @@ internal static class ClientConditions
                 "Writes"
             ),
             FindFailingRequests(ConditionKind.ReadRequestsFail, analysis.Requests.Reads, tries => tries.Get, "Reads"),
-            ConditionKind.AccessUnresponsive.Decide(
-                analysis.Requests.IsAnyDead || analysis.StrandedAccess.Any(),
-                () =>
-                    [
-                        analysis.Requests.IsAnyDead
-                            ? "An access service is not responding."
-                            : "Other access services work.",
-                    ]
+            ConditionKind.AccessUnresponsive.Decide(analysis.Requests.IsAnyDead || analysis.StrandedAccess.Any(), () =>
+                [analysis.Requests.IsAnyDead ? "An access service is not responding." : "Other access services work."]
             ),
-            ConditionKind.AccessNotMeasured.Decide(
-                !unmeasured.IsEmpty,
-                () =>
-                    [
-                        "The errors of some clients are not measured.",
-                        .. unmeasured
-                            .Take(Finding.MaxNames)
-                            .Select(access => $"{analysis.Requests.DescribeGap(access)}."),
-                    ]
+            ConditionKind.AccessNotMeasured.Decide(!unmeasured.IsEmpty, () =>
+                [
+                    "The errors of some clients are not measured.",
+                    .. unmeasured.Take(Finding.MaxNames).Select(access => $"{analysis.Requests.DescribeGap(access)}."),
+                ]
             ),
             ConditionKind.CanaryProvesNothing.Decide(
                 !inconclusive.IsEmpty,
@@ -104,33 +94,27 @@ internal static class ClientConditions
                         ),
                     ]
             ),
-            ConditionKind.CanaryPathRefused.Decide(
-                !refused.IsEmpty,
-                () =>
-                    [
-                        .. refused.Select(canary =>
-                            $"{canary.Access} rejects a path that the canary needs: allow /alloc, /putat and /access/status on "
-                            + "any proxy in between, in addition to /put, /get and /delete."
-                        ),
-                    ]
+            ConditionKind.CanaryPathRefused.Decide(!refused.IsEmpty, () =>
+                [
+                    .. refused.Select(canary =>
+                        $"{canary.Access} rejects a path that the canary needs: allow /alloc, /putat and /access/status on "
+                        + "any proxy in between, in addition to /put, /get and /delete."
+                    ),
+                ]
             ),
-            ConditionKind.CodeModeNotLoaded.Decide(
-                substituted.Count > 0,
-                () =>
-                    [
-                        .. substituted.Select(tries =>
-                            $"{tries.Access} writes with {tries.Substitute!.Name} in place of {tries.CodeMode!.Name}."
-                        ),
-                        "Restart proxies and access services: they read the code modes when they start.",
-                    ]
+            ConditionKind.CodeModeNotLoaded.Decide(substituted.Count > 0, () =>
+                [
+                    .. substituted.Select(tries =>
+                        $"{tries.Access} writes with {tries.Substitute!.Name} in place of {tries.CodeMode!.Name}."
+                    ),
+                    "Restart proxies and access services: they read the code modes when they start.",
+                ]
             ),
-            ConditionKind.DeletionsFail.Decide(
-                analysis.IsKafkaUnavailable,
-                () =>
-                    [
-                        "Deletions fail: the proxies cannot reach Kafka.",
-                        "Nothing is deleted, and shards that a write missed are not repaired.",
-                    ]
+            ConditionKind.DeletionsFail.Decide(analysis.IsKafkaUnavailable, () =>
+                [
+                    "Deletions fail: the proxies cannot reach Kafka.",
+                    "Nothing is deleted, and shards that a write missed are not repaired.",
+                ]
             ),
         ];
 

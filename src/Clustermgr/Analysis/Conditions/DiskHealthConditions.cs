@@ -44,14 +44,11 @@ internal static class DiskHealthConditions
         [
             FindBroken(analysis),
             ConditionKind.DiskRepairing.Decide(unrepaired.Count > 0, () => Describe(unrepaired, "is not repaired yet")),
-            ConditionKind.DiskHung.Decide(
-                hung.Count + wasHung.Count > 0,
-                isMeasured,
-                () =>
-                    [
-                        .. Describe(hung, "is hung", Messages.DiskHung),
-                        .. Describe(wasHung.Select(record => record.Disk), "was hung, and is marked broken"),
-                    ]
+            ConditionKind.DiskHung.Decide(hung.Count + wasHung.Count > 0, isMeasured, () =>
+                [
+                    .. Describe(hung, "is hung", Messages.DiskHung),
+                    .. Describe(wasHung.Select(record => record.Disk), "was hung, and is marked broken"),
+                ]
             ),
             ConditionKind.DiskSuspect.Decide(suspect.Count > 0, () => Describe(suspect, "is suspect, and may be hung")),
             .. ConditionKind.ShardRequestsFail.DecideEach(
@@ -96,10 +93,8 @@ internal static class DiskHealthConditions
     private static Finding About(DiskReading disk, DiskDamage damage) =>
         DiskHealthRules.IsWidespread(damage)
             ? About(disk, $"has at least {RoundDown(damage.BadShards)} bad shards")
-            : About(
-                disk,
-                $"has {CountShards(damage)}",
-                (id, place) => Messages.DiskHas(id, CountShards(damage), place)
+            : About(disk, $"has {CountShards(damage)}", (id, place) =>
+                Messages.DiskHas(id, CountShards(damage), place)
             );
 
     public static Message CountShards(DiskDamage damage) =>

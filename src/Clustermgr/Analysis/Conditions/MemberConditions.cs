@@ -51,14 +51,11 @@ internal static class MemberConditions
                             "Clients that query it cannot write.",
                         ]
             ),
-            .. FindMembers(
-                ConditionKind.ApplyStalled,
-                LeaderEligibility.IsApplyStalled,
-                member =>
-                    [
-                        $"{member.Name} does not apply entries that are committed.",
-                        "Its responses are stale; if it is the leader, the whole cluster is stalled.",
-                    ]
+            .. FindMembers(ConditionKind.ApplyStalled, LeaderEligibility.IsApplyStalled, member =>
+                [
+                    $"{member.Name} does not apply entries that are committed.",
+                    "Its responses are stale; if it is the leader, the whole cluster is stalled.",
+                ]
             ),
             .. FindMembers(
                 ConditionKind.ReadOnlyMember,

@@ -152,24 +152,20 @@ internal static class QuorumConditions
         var isReduced = areTwo && members > voters;
         return
         [
-            ConditionKind.NoQuorumMargin.Decide(
-                isKnown ? isBare && (following < voters || isReduced) : null,
-                () =>
-                    isReduced
-                        ? [$"Only two of {members} members vote, and both are needed.", "Add a voter."]
-                        :
-                        [
-                            $"{following} of {voters} voters are in the quorum: no fault tolerance.",
-                            .. DescribeMissing(analysis, analysis.Peers),
-                        ]
-            ),
-            ConditionKind.TwoVoters.Decide(
-                isKnown ? areTwo && !isReduced : null,
-                () =>
+            ConditionKind.NoQuorumMargin.Decide(isKnown ? isBare && (following < voters || isReduced) : null, () =>
+                isReduced
+                    ? [$"Only two of {members} members vote, and both are needed.", "Add a voter."]
+                    :
                     [
-                        "Only two members vote, and both are needed: this is less reliable than a single member.",
-                        "Add a third one.",
+                        $"{following} of {voters} voters are in the quorum: no fault tolerance.",
+                        .. DescribeMissing(analysis, analysis.Peers),
                     ]
+            ),
+            ConditionKind.TwoVoters.Decide(isKnown ? areTwo && !isReduced : null, () =>
+                [
+                    "Only two members vote, and both are needed: this is less reliable than a single member.",
+                    "Add a third one.",
+                ]
             ),
         ];
     }
@@ -195,13 +191,11 @@ internal static class QuorumConditions
         var claims = analysis
             .Snapshot.Members.Where(member => Leadership.NamesCurrentLeader(analysis.Snapshot, member))
             .Select(member => $"{member.Name} names node {member.Reading!.Raft.Leader}");
-        return ConditionKind.LeaderDisagreement.Decide(
-            analysis.Leaders is { } leaders ? leaders > 1 : null,
-            () =>
-                [
-                    $"Members disagree on the leader in term {Leadership.HighestTerm(analysis.Snapshot)}.",
-                    $"{string.Join(", ", claims)}.",
-                ]
+        return ConditionKind.LeaderDisagreement.Decide(analysis.Leaders is { } leaders ? leaders > 1 : null, () =>
+            [
+                $"Members disagree on the leader in term {Leadership.HighestTerm(analysis.Snapshot)}.",
+                $"{string.Join(", ", claims)}.",
+            ]
         );
     }
 
@@ -246,16 +240,14 @@ internal static class QuorumConditions
                 : member.IsRetired
         );
         var isCountWrong = watched != list.Voters.Length && watched != list.Voters.Length + list.Learners.Length;
-        return ConditionKind.VoterMismatch.Decide(
-            !isListedTwice && (stranger is not null || isCountWrong),
-            () =>
-                stranger is not null
-                    ? [$"{stranger.Name} is polled, but is no longer a member of this cluster."]
-                    :
-                    [
-                        $"The leader lists {list.Voters.Length} voters, and {watched} members are polled.",
-                        "Without all voters the quorum cannot be evaluated.",
-                    ]
+        return ConditionKind.VoterMismatch.Decide(!isListedTwice && (stranger is not null || isCountWrong), () =>
+            stranger is not null
+                ? [$"{stranger.Name} is polled, but is no longer a member of this cluster."]
+                :
+                [
+                    $"The leader lists {list.Voters.Length} voters, and {watched} members are polled.",
+                    "Without all voters the quorum cannot be evaluated.",
+                ]
         );
     }
 

@@ -31,24 +31,17 @@ internal static class TaskConditions
         return
         [
             FindSchedulerDown(analysis.Services),
-            ConditionKind.SchedulerAuthRefused.Decide(
-                snapshot.Scheduler.Outcome == Outcome.Auth,
-                () =>
-                    [
-                        "The schedulers answer 403: the exporter lacks their secret.",
-                        "The state of their tasks is unknown.",
-                    ]
+            ConditionKind.SchedulerAuthRefused.Decide(snapshot.Scheduler.Outcome == Outcome.Auth, () =>
+                ["The schedulers answer 403: the exporter lacks their secret.", "The state of their tasks is unknown."]
             ),
             FindStalled(analysis, ConditionKind.RepairStalled, TaskReading.DiskRepair),
             FindStalled(analysis, ConditionKind.DropStalled, TaskReading.DiskDrop),
-            ConditionKind.BlobMayBeLost.Decide(
-                snapshot.At - analysis.Raft.Memory.BlobLostAt < LostBlobRetention,
-                () =>
-                    [
-                        "Within the last day, a repair found too few shards to rebuild a blob.",
-                        "Search the logs of the blobnodes for \"shard may be lost\" and \"can not recover\".",
-                        "Do not pull or wipe any disk.",
-                    ]
+            ConditionKind.BlobMayBeLost.Decide(snapshot.At - analysis.Raft.Memory.BlobLostAt < LostBlobRetention, () =>
+                [
+                    "Within the last day, a repair found too few shards to rebuild a blob.",
+                    "Search the logs of the blobnodes for \"shard may be lost\" and \"can not recover\".",
+                    "Do not pull or wipe any disk.",
+                ]
             ),
             .. FindSwitches(
                 snapshot,
@@ -125,14 +118,12 @@ internal static class TaskConditions
             { SilentSince: var since } when failed.Count > 0 && snapshot.At - since < ListedAsLiveFor => null,
             _ => snapshot.Services.Services.IsEmpty ? null : false,
         };
-        return ConditionKind.SchedulerLeaderDown.Decide(
-            isDown,
-            () =>
-                [
-                    "The leading scheduler does not answer, and no other takes over: repair, drop, balance and "
-                        + "inspection stop until it runs again.",
-                    .. HostConditions.Describe(failed),
-                ]
+        return ConditionKind.SchedulerLeaderDown.Decide(isDown, () =>
+            [
+                "The leading scheduler does not answer, and no other takes over: repair, drop, balance and "
+                    + "inspection stop until it runs again.",
+                .. HostConditions.Describe(failed),
+            ]
         );
     }
 

@@ -158,17 +158,15 @@ internal static class VolumeConditions
     }
 
     private static Condition FindHostsShortOfChunks(HostChunks? chunks) =>
-        ConditionKind.HostShortOfChunks.Decide(
-            chunks?.Median is null ? null : !chunks.Sparse.IsEmpty,
-            () =>
-                [
-                    "For their size, these hosts have less than a tenth of the free chunks of the median host: "
-                        + string.Join(
-                            ", ",
-                            chunks!.Sparse.Take(Finding.MaxNames).Select(host => $"{host.Host} in {host.Idc}")
-                        )
-                        + (chunks.Sparse.Length > Finding.MaxNames ? ", …." : "."),
-                    "New volumes are placed only on the others; if too few are left, none can be created.",
-                ]
+        ConditionKind.HostShortOfChunks.Decide(chunks?.Median is null ? null : !chunks.Sparse.IsEmpty, () =>
+            [
+                "For their size, these hosts have less than a tenth of the free chunks of the median host: "
+                    + string.Join(
+                        ", ",
+                        chunks!.Sparse.Take(Finding.MaxNames).Select(host => $"{host.Host} in {host.Idc}")
+                    )
+                    + (chunks.Sparse.Length > Finding.MaxNames ? ", …." : "."),
+                "New volumes are placed only on the others; if too few are left, none can be created.",
+            ]
         );
 }

@@ -86,8 +86,9 @@ public sealed class DiskAnalysis
     /// estimate only chooses among the causes of failing writes.</summary>
     public long? CountUnusable(IdcReading idc)
     {
-        var unlisted =
-            Snapshot.Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)?.OfflineHosts.Except(ReturnedBlobnodes)
+        var unlisted = Snapshot
+            .Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)
+            ?.OfflineHosts.Except(ReturnedBlobnodes)
             ?? [];
         return idc.Expired is { } expired
             ? Math.Max(

@@ -14,19 +14,17 @@ public readonly record struct DiskUse(int Disks, double? Size, double? Used, dou
     public double? ChunkShare => UsedChunks + FreeChunks is > 0 and var all ? UsedChunks / all : null;
 
     public static DiskUse Of(IEnumerable<ListedDisk> disks) =>
-        disks.Aggregate(
-            new DiskUse(0, 0, 0, 0, 0),
-            (sum, listed) =>
-                new(
-                    sum.Disks + 1,
-                    sum.Size + Get(listed, listed.Disk.Size),
-                    sum.Used + Get(listed, listed.Disk.Used),
-                    sum.UsedChunks + Get(listed, listed.Disk.UsedChunks),
-                    sum.FreeChunks + Get(listed, listed.Disk.FreeChunks)
-                )
-                {
-                    UsableChunks = sum.UsableChunks + listed.UsableChunks,
-                }
+        disks.Aggregate(new DiskUse(0, 0, 0, 0, 0), (sum, listed) =>
+            new(
+                sum.Disks + 1,
+                sum.Size + Get(listed, listed.Disk.Size),
+                sum.Used + Get(listed, listed.Disk.Used),
+                sum.UsedChunks + Get(listed, listed.Disk.UsedChunks),
+                sum.FreeChunks + Get(listed, listed.Disk.FreeChunks)
+            )
+            {
+                UsableChunks = sum.UsableChunks + listed.UsableChunks,
+            }
         );
 
     private static double? Get(ListedDisk disk, long? figure) => figure ?? (disk.IsInUse ? null : 0);

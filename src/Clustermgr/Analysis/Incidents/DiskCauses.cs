@@ -12,11 +12,8 @@ internal static class DiskCauses
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>
         [
             .. Find(analysis, DiskHealth.Hung, Messages.DiskHung, disk => [Step(RemediationAction.GiveUpDisk, disk)]),
-            .. Find(
-                analysis,
-                DiskHealth.Suspect,
-                Messages.DiskSuspect,
-                disk => [Step(RemediationAction.WatchDisk, disk)]
+            .. Find(analysis, DiskHealth.Suspect, Messages.DiskSuspect, disk =>
+                [Step(RemediationAction.WatchDisk, disk)]
             ),
         ];
 
@@ -52,10 +49,8 @@ internal static class DiskCauses
             yield break;
         }
         var fault = disk is { } known
-            ? Locate(
-                known.Path,
-                host.Name,
-                place => AndOthers(Messages.DiskFailsRequests(known.Id, place), failing.Length)
+            ? Locate(known.Path, host.Name, place =>
+                AndOthers(Messages.DiskFailsRequests(known.Id, place), failing.Length)
             )
             : new(AndOthers(Messages.HostFailsShards(host.Name), failing.Length));
         yield return fault with

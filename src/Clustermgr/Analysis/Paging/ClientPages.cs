@@ -152,8 +152,7 @@ internal sealed class ClientPages(
 
     private PageCandidate Create(PageTrigger trigger, PageSubject subject, params ImmutableArray<ConditionKind> needs)
     {
-        var cause =
-            incidents.FirstOrDefault(incident => incident.FailsClients)
+        var cause = incidents.FirstOrDefault(incident => incident.FailsClients)
             ?? incidents.FirstOrDefault(incident =>
                 incident.IsUrgent
                 && incident.CanExplain(ConditionKind.ClientsCannotWrite)

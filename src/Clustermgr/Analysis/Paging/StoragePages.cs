@@ -62,10 +62,8 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         var mayLoseHeartbeats = Snapshot.At - analysis.Raft.HostLastDownAt < MemberAnalysis.HeartbeatsWithin;
         return failed
             .GroupBy(host =>
-                Choose(
-                    new(PageKind.HostsDown, host.Name, host.Url),
-                    GetPlaces(host),
-                    place => counts[place] > 1 && !working.Contains(place)
+                Choose(new(PageKind.HostsDown, host.Name, host.Url), GetPlaces(host), place =>
+                    counts[place] > 1 && !working.Contains(place)
                 )
             )
             .Select(hosts =>
@@ -159,10 +157,8 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
     private IEnumerable<PageCandidate> FindLostDisksAtRisk()
     {
         var isRisky = analysis.Holds(ConditionKind.RiskHigh);
-        var expired = Find(
-                ConditionKind.DisksSilent,
-                PageTrigger.ExpiredSurge,
-                of => new(PageKind.HostsDown, of.Task == ServiceRecord.Blobnode ? of.Idc : $"{of.Task}s of {of.Idc}")
+        var expired = Find(ConditionKind.DisksSilent, PageTrigger.ExpiredSurge, of =>
+                new(PageKind.HostsDown, of.Task == ServiceRecord.Blobnode ? of.Idc : $"{of.Task}s of {of.Idc}")
             )
             .ToList();
         var broken = Snapshot
@@ -191,10 +187,8 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 Scope = OutageScope.Cluster,
             },
             .. isRisky && broken.Distinct().Count() > 1
-                ? Find(
-                    ConditionKind.DiskBroken,
-                    PageTrigger.BrokenInTwoIdcs,
-                    _ => new(PageKind.DataAtRisk, "disks of several IDCs")
+                ? Find(ConditionKind.DiskBroken, PageTrigger.BrokenInTwoIdcs, _ =>
+                    new(PageKind.DataAtRisk, "disks of several IDCs")
                 )
                 : [],
         ];
@@ -218,10 +212,8 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 ? []
                 : Block(ConditionKind.RepairLacksHost, PageTrigger.RepairHasNoTarget, subject => subject.Idc),
             .. isWaiting
-                ? Block(
-                    ConditionKind.SchedulerLeaderDown,
-                    PageTrigger.SchedulerLeaderDown,
-                    _ => ServiceRecord.Scheduler
+                ? Block(ConditionKind.SchedulerLeaderDown, PageTrigger.SchedulerLeaderDown, _ =>
+                    ServiceRecord.Scheduler
                 )
                 : [],
         ];

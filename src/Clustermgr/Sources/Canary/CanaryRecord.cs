@@ -64,22 +64,17 @@ public static class CanaryUpdates
         // there is a quorum, so it ignores even error responses.
         var isReached =
             (attempt.IsAnswered && before.Settings.Role is not LoneSidecar) || before.Members.Any(member => member.Up);
-        return (before with { At = attempt.At }).UpdateCanary(
-            access,
-            canary =>
-                step switch
-                {
-                    CanaryStep.Put => canary.With(
-                        mode,
-                        tries => tries with { Put = tries.Put.Add(attempt, isReached && !isLeaderless) }
-                    ),
-                    CanaryStep.Get => canary.With(
-                        mode,
-                        tries => tries with { Get = tries.Get.Add(attempt, isReached) }
-                    ),
-                    _ => canary with { Delete = canary.Delete.Add(attempt, isReached) },
-                }
-        );
+        return (before with { At = attempt.At }).UpdateCanary(access, canary => step switch
+            {
+                CanaryStep.Put => canary.With(mode, tries =>
+                    tries with
+                    {
+                        Put = tries.Put.Add(attempt, isReached && !isLeaderless),
+                    }
+                ),
+                CanaryStep.Get => canary.With(mode, tries => tries with { Get = tries.Get.Add(attempt, isReached) }),
+                _ => canary with { Delete = canary.Delete.Add(attempt, isReached) },
+            });
     }
 
     public static ClusterSnapshot UpdateCanary(

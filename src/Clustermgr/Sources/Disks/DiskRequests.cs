@@ -11,9 +11,8 @@ public static class DiskRequests
 
     private static readonly ResponseFormat<DiskBatch> Disks = new(DiskBatchParser.Parse);
     private static readonly ResponseFormat<DiskBatch> DisksWithChunks = new(DiskBatchParser.ParseWithChunks);
-    private static readonly ResponseFormat<DiskJobs> Jobs = new(
-        "the body is not a list of jobs",
-        body => JsonBody.Read(body, DiskJobsParser.Read)
+    private static readonly ResponseFormat<DiskJobs> Jobs = new("the body is not a list of jobs", body =>
+        JsonBody.Read(body, DiskJobsParser.Read)
     );
     private static readonly ResponseFormat<UnitList> Units = new(UnitList.Parse);
 

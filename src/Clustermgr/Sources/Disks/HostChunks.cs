@@ -60,8 +60,8 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
         var hosts = Hosts.ToBuilder();
         foreach (var disk in batch.Disks)
         {
-            var host =
-                hosts.GetValueOrDefault(disk.Host) ?? new HostSpace(disk.Host, disk.Idc, 0, 0, 0) { Rack = disk.Rack };
+            var host = hosts.GetValueOrDefault(disk.Host)
+                ?? new HostSpace(disk.Host, disk.Idc, 0, 0, 0) { Rack = disk.Rack };
             hosts[disk.Host] = host with
             {
                 Disks = host.Disks + (disk.Readonly ? 0 : 1),

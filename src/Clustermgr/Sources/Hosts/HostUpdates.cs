@@ -10,8 +10,7 @@ public static class HostUpdates
         var known = before.Hosts.All.Where(host => host.Service == service.Service).ToDictionary(host => host.Url);
         var listed = service.Hosts.Select(instance =>
         {
-            var host =
-                known.GetValueOrDefault(instance.Host)
+            var host = known.GetValueOrDefault(instance.Host)
                 ?? new(service.Service, instance.Host, instance.Idc)
                 {
                     Probes = before.ReachedEarlier.Contains(new(service.Service, instance.Idc))

@@ -252,9 +252,8 @@ public sealed class ProbeClient(
             return new(ProbeOutcome.Answers);
         }
 
-        var disks = JsonBody.Read<List<LoadedDisk>>(
-            await content.ReadAsByteArrayAsync(ct),
-            rows => rows.ValueKind == JsonValueKind.Null ? [] : [.. rows.EnumerateArray().Select(ReadDisk)]
+        var disks = JsonBody.Read<List<LoadedDisk>>(await content.ReadAsByteArrayAsync(ct), rows =>
+            rows.ValueKind == JsonValueKind.Null ? [] : [.. rows.EnumerateArray().Select(ReadDisk)]
         );
         return disks is null ? new(ProbeOutcome.Foreign) : new(ProbeOutcome.Answers) { Disks = disks };
     }

@@ -4,9 +4,8 @@ namespace Clustermgr.Sources.Switches;
 
 public static class SwitchRequests
 {
-    private static readonly ResponseFormat<SwitchReading> Switch = new(
-        SwitchParser.Parse,
-        static (status, error) => IsUnset(status, error) ? new SwitchReading(null) : null
+    private static readonly ResponseFormat<SwitchReading> Switch = new(SwitchParser.Parse, static (status, error) =>
+        IsUnset(status, error) ? new SwitchReading(null) : null
     );
 
     /// <summary>Reads a switch. The read is linearizable: it costs a quorum round trip, and hangs without a

@@ -27,9 +27,11 @@ public readonly record struct VolumeRow(ulong Id, int CodeMode, int Missing)
     public VolumeRow Locate(HostChunks? disks) =>
         this with
         {
-            Units = ImmutableArray.CreateRange(
-                Units,
-                unit => unit with { Host = disks?.FindHost(unit.DiskId) ?? unit.Host }
+            Units = ImmutableArray.CreateRange(Units, unit =>
+                unit with
+                {
+                    Host = disks?.FindHost(unit.DiskId) ?? unit.Host,
+                }
             ),
         };
 }

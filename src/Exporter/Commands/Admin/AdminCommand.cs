@@ -56,17 +56,12 @@ internal static class AdminCommand
     )
     {
         var flags = new WriteFlags();
-        return new CliCommand(
-            name,
-            description,
-            [.. commandFlags, .. flags.All],
-            (values, session) =>
-            {
-                values.RefuseContradictions();
-                values.RefuseVariables(commandFlags.OfType<Option>());
-                return new WriteAction(read(values, session.WriteError), flags, values, session).RunAsync;
-            }
-        );
+        return new CliCommand(name, description, [.. commandFlags, .. flags.All], (values, session) =>
+        {
+            values.RefuseContradictions();
+            values.RefuseVariables(commandFlags.OfType<Option>());
+            return new WriteAction(read(values, session.WriteError), flags, values, session).RunAsync;
+        });
     }
 
     /// <summary>Resolves the cluster's addresses and runs the action on the cluster, or prints the error.</summary>

@@ -48,10 +48,8 @@ internal static class LeaderCommand
             (values, _) =>
             {
                 var id = MemberArguments.ReadId(values, peer);
-                return new RequestedChange(
-                    MemberCommand.Probe,
-                    NeedsList: true,
-                    async (view, _, ct) => Plan(await view.PollTwiceAsync(ct, id), id)
+                return new RequestedChange(MemberCommand.Probe, NeedsList: true, async (view, _, ct) =>
+                    Plan(await view.PollTwiceAsync(ct, id), id)
                 );
             }
         );

@@ -89,10 +89,8 @@ internal static class MemberCommand
             (values, _) =>
             {
                 var id = MemberArguments.ReadId(values, peer);
-                return new RequestedChange(
-                    Probe,
-                    NeedsList: true,
-                    async (view, _, ct) => PlanToRemove(await view.PollBeforeRemovalAsync(id, ct), id, values.Parse)
+                return new RequestedChange(Probe, NeedsList: true, async (view, _, ct) =>
+                    PlanToRemove(await view.PollBeforeRemovalAsync(id, ct), id, values.Parse)
                 );
             }
         );

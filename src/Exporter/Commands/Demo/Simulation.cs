@@ -51,12 +51,8 @@ internal sealed class Simulation(List<RunningCluster> clusters, SimulatorServer 
     {
         try
         {
-            return Start(
-                scenarios,
-                address,
-                firstPort,
-                (cluster, step) =>
-                    log.ForContext("cluster", cluster).Information("{Told:l}", $"simulated: {step.Description}")
+            return Start(scenarios, address, firstPort, (cluster, step) =>
+                log.ForContext("cluster", cluster).Information("{Told:l}", $"simulated: {step.Description}")
             );
         }
         catch (SocketException e)

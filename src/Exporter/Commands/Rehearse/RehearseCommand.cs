@@ -39,33 +39,28 @@ internal static class RehearseCommand
     {
         var flags = new RehearseFlags();
         var serve = new ServeFlags(isDemo: true, ofSite: true);
-        return new CliCommand(
-            "rehearse",
-            Help,
-            [.. flags.All, .. serve.All],
-            (values, session) =>
+        return new CliCommand("rehearse", Help, [.. flags.All, .. serve.All], (values, session) =>
+        {
+            var options = serve.Read(values);
+            var plan = flags.Read(values);
+            if (plan is { Alertmanager: not null })
             {
-                var options = serve.Read(values);
-                var plan = flags.Read(values);
-                if (plan is { Alertmanager: not null })
-                {
-                    values.Errors.AddRange(
-                        serve
-                            .GetServingFlags(values)
-                            .Select(flag => $"{flag} cannot be combined with --alertmanager.url, which serves nothing")
-                    );
-                }
-                var (config, rules) = serve.Source.GetSiteFiles(values);
-                var site = RehearsedSite.Load(config, rules, values);
-                return async ct =>
-                {
-                    await using var log = plan!.Alertmanager is null
-                        ? LoggingSetup.Create(options.LogLevel, options.LogFormat)
-                        : LoggingSetup.Create(LogEventLevel.Error, LogFormat.Logfmt);
-                    return await new RehearsalRun(plan, site!, session, log).RunAsync(options, ct);
-                };
+                values.Errors.AddRange(
+                    serve
+                        .GetServingFlags(values)
+                        .Select(flag => $"{flag} cannot be combined with --alertmanager.url, which serves nothing")
+                );
             }
-        );
+            var (config, rules) = serve.Source.GetSiteFiles(values);
+            var site = RehearsedSite.Load(config, rules, values);
+            return async ct =>
+            {
+                await using var log = plan!.Alertmanager is null
+                    ? LoggingSetup.Create(options.LogLevel, options.LogFormat)
+                    : LoggingSetup.Create(LogEventLevel.Error, LogFormat.Logfmt);
+                return await new RehearsalRun(plan, site!, session, log).RunAsync(options, ct);
+            };
+        });
     }
 
     private sealed class RehearsalRun(RehearsalPlan plan, RehearsedSite site, AdminSession session, Logger log)

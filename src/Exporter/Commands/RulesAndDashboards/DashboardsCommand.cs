@@ -167,9 +167,8 @@ internal static partial class DashboardsCommand
     private static string Query(string query, ShippedOptions options)
     {
         query = Severities()
-            .Replace(
-                query,
-                severity => severity.Groups["before"].Value + RenameAll(severity.Groups["values"].Value, options)
+            .Replace(query, severity =>
+                severity.Groups["before"].Value + RenameAll(severity.Groups["values"].Value, options)
             );
         return options.Selector?.AddTo(query) ?? query;
     }

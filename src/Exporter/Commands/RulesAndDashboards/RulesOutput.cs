@@ -49,8 +49,7 @@ internal sealed class RulesOutput
             else if (Replaced is not null && new EarlierRules(Replaced, text).IsChanged)
             {
                 var beside = configFile is null ? null : Path.GetDirectoryName(Path.GetFullPath(configFile));
-                var copy =
-                    (beside is null ? null : KeepCopy(beside))
+                var copy = (beside is null ? null : KeepCopy(beside))
                     ?? KeepCopy(Path.GetTempPath())
                     ?? throw new IOException(
                         "it may have changes of your site, and no copy can be kept; set TMPDIR to a writable directory"

@@ -10,8 +10,7 @@ internal static class BindFailure
     public static string? Describe(Exception failure, IReadOnlyList<ListenAddress> all)
     {
         // The failed address is available only in the exception's message.
-        var listen =
-            all.FirstOrDefault(candidate => failure.Message.Contains($"{candidate}", StringComparison.Ordinal))
+        var listen = all.FirstOrDefault(candidate => failure.Message.Contains($"{candidate}", StringComparison.Ordinal))
             ?? all.FirstOrDefault(candidate =>
                 candidate.EndPoints.Any(point => failure.Message.Contains($"{point}", StringComparison.Ordinal))
                 || (candidate.SocketPath is { } socket && failure.Message.Contains(socket, StringComparison.Ordinal))

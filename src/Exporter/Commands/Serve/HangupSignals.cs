@@ -18,19 +18,15 @@ internal sealed partial class HangupSignals : IDisposable
     private Action? _reload;
     private bool _wasSignalled;
 
-    public HangupSignals() =>
-        _registration = PosixSignalRegistration.Create(
-            PosixSignal.SIGHUP,
-            signal =>
+    public HangupSignals() => _registration = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal =>
+        {
+            signal.Cancel = true; // by default, SIGHUP terminates the process
+            lock (_gate)
             {
-                signal.Cancel = true; // by default, SIGHUP terminates the process
-                lock (_gate)
-                {
-                    _wasSignalled = true;
-                    _reload?.Invoke();
-                }
+                _wasSignalled = true;
+                _reload?.Invoke();
             }
-        );
+        });
 
     /// <summary>Calls <paramref name="reload"/> on each future SIGHUP, and once now if a signal was deferred.</summary>
     public void OnHangup(Action reload)

@@ -25,31 +25,26 @@ internal static class DoctorCommand
         var clusters = new ClusterFlags(takesSeveral: true);
         var siteFlags = new SiteFlags();
         var output = OutputFlag.Create();
-        return new CliCommand(
-            "doctor",
-            Help,
-            [.. clusters.All, .. siteFlags.All, output],
-            (values, session) =>
+        return new CliCommand("doctor", Help, [.. clusters.All, .. siteFlags.All, output], (values, session) =>
+        {
+            var loaded = clusters.Load(values);
+            var site = siteFlags.Read(values, loaded, session);
+            var checks = new CheckList(session, output.Json(values));
+            return async ct =>
             {
-                var loaded = clusters.Load(values);
-                var site = siteFlags.Read(values, loaded, session);
-                var checks = new CheckList(session, output.Json(values));
-                return async ct =>
+                await RunAsync(loaded, site, checks, session, ct);
+                if (checks.Failed > 0)
                 {
-                    await RunAsync(loaded, site, checks, session, ct);
-                    if (checks.Failed > 0)
-                    {
-                        return checks.Finish($"{Pluralizer.Count(checks.Failed, "check")} failed.");
-                    }
-                    var gaps = checks.Unchecked is [_, ..] links ? $" Not checked: {string.Join(", ", links)}." : "";
-                    var source = loaded.File is { } file ? $" --config.file={ShellText.Quote(file)}" : "";
-                    return checks.Finish(
-                        $"No check failed.{gaps} Only a test page proves that pages arrive. It wakes whoever is on call:",
-                        CommandText.AddInvocation($"clustermgr-exporter test-page{source}{siteFlags.Format(values)}")
-                    );
-                };
-            }
-        );
+                    return checks.Finish($"{Pluralizer.Count(checks.Failed, "check")} failed.");
+                }
+                var gaps = checks.Unchecked is [_, ..] links ? $" Not checked: {string.Join(", ", links)}." : "";
+                var source = loaded.File is { } file ? $" --config.file={ShellText.Quote(file)}" : "";
+                return checks.Finish(
+                    $"No check failed.{gaps} Only a test page proves that pages arrive. It wakes whoever is on call:",
+                    CommandText.AddInvocation($"clustermgr-exporter test-page{source}{siteFlags.Format(values)}")
+                );
+            };
+        });
     }
 
     private static async Task RunAsync(

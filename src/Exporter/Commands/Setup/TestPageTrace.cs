@@ -223,14 +223,11 @@ internal sealed class TestPageTrace(
         {
             CheckRoutes(instances.First());
             var hop = new NotificationHop([.. instances], session.Time.GetUtcNow());
-            await AwaitAsync(
-                NotificationHop.Link,
-                async waited =>
-                {
-                    await ReadAsync(instances);
-                    return hop.Judge(waited, patience);
-                }
-            );
+            await AwaitAsync(NotificationHop.Link, async waited =>
+            {
+                await ReadAsync(instances);
+                return hop.Judge(waited, patience);
+            });
         }
         _summary = $"{alertmanagers[0].Alert!["annotations"]?["summary"]}";
         if (!_summary.Contains(PageFamilies.TestTitle, StringComparison.Ordinal))
@@ -281,13 +278,9 @@ internal sealed class TestPageTrace(
 
     /// <param name="find">Describes the arrival; null until then.</param>
     private Task AwaitAsync(string link, Func<Task<string?>> find, string missing, string fix) =>
-        AwaitAsync(
-            link,
-            async waited =>
-                await find() is { } found ? Check.Ok(link, found)
-                : waited < patience ? null
-                : Check.Fail(link, $"after a wait of {DurationText.Format(patience)}, {missing}", fix)
-        );
+        AwaitAsync(link, async waited => await find() is { } found ? Check.Ok(link, found)
+            : waited < patience ? null
+            : Check.Fail(link, $"after a wait of {DurationText.Format(patience)}, {missing}", fix));
 
     /// <param name="judge">Gets the time waited so far, and returns null to wait longer.</param>
     private async Task AwaitAsync(string link, Func<TimeSpan, Task<Check?>> judge)

@@ -31,56 +31,51 @@ internal static class StatusCommand
     {
         var clusters = new ClusterFlags(takesSeveral: true);
         var flags = new StatusFlags();
-        return new CliCommand(
-            "status",
-            Help,
-            [.. clusters.All, .. flags.All],
-            (values, session) =>
+        return new CliCommand("status", Help, [.. clusters.All, .. flags.All], (values, session) =>
+        {
+            var loaded = clusters.HasSource(values) || !flags.NamesExporter(values) ? clusters.Load(values) : null;
+            var options = flags.Read(values, loaded?.Config, session);
+            if (loaded is null && options.Scans)
             {
-                var loaded = clusters.HasSource(values) || !flags.NamesExporter(values) ? clusters.Load(values) : null;
-                var options = flags.Read(values, loaded?.Config, session);
-                if (loaded is null && options.Scans)
-                {
-                    values.Errors.Add("volumes are read from the members; give --config.file or --clustermgr.url");
-                }
-                values.UsageCode = options.Exit.Unknown;
-                return async ct =>
-                {
-                    // Log only internal errors: the report already shows the cluster problems that serve would log.
-                    await using var log = LoggingSetup.Create(LogEventLevel.Error, LogFormat.Logfmt);
-                    try
-                    {
-                        if (loaded is null)
-                        {
-                            return await ShowAsync(
-                                _ => ExporterAlerts.FetchReportsAsync(options.Exporter!, clusters.GetNames(values), ct),
-                                options,
-                                session,
-                                ct
-                            );
-                        }
-                        var config = await ClusterFlags.ResolveAsync(loaded, session, strict: false, ct);
-                        return await PollAsync(config!, options, session, log, ct);
-                    }
-                    catch (Exception e) when (e is InvalidDataException or ExporterException)
-                    {
-                        session.Fail(e.Message);
-                        return options.Exit.Unknown;
-                    }
-                    catch (OperationCanceledException) when (ct.IsCancellationRequested)
-                    {
-                        session.Error.WriteLine("interrupted before every member responded");
-                        return options.Exit.Unknown;
-                    }
-                    catch (Exception e) when (e is not OutputLostException)
-                    {
-                        // An unhandled exception would exit with 1, which means that the cluster is unhealthy.
-                        log.Error(e, "a bug in this program; please report it");
-                        return options.Exit.Unknown;
-                    }
-                };
+                values.Errors.Add("volumes are read from the members; give --config.file or --clustermgr.url");
             }
-        );
+            values.UsageCode = options.Exit.Unknown;
+            return async ct =>
+            {
+                // Log only internal errors: the report already shows the cluster problems that serve would log.
+                await using var log = LoggingSetup.Create(LogEventLevel.Error, LogFormat.Logfmt);
+                try
+                {
+                    if (loaded is null)
+                    {
+                        return await ShowAsync(
+                            _ => ExporterAlerts.FetchReportsAsync(options.Exporter!, clusters.GetNames(values), ct),
+                            options,
+                            session,
+                            ct
+                        );
+                    }
+                    var config = await ClusterFlags.ResolveAsync(loaded, session, strict: false, ct);
+                    return await PollAsync(config!, options, session, log, ct);
+                }
+                catch (Exception e) when (e is InvalidDataException or ExporterException)
+                {
+                    session.Fail(e.Message);
+                    return options.Exit.Unknown;
+                }
+                catch (OperationCanceledException) when (ct.IsCancellationRequested)
+                {
+                    session.Error.WriteLine("interrupted before every member responded");
+                    return options.Exit.Unknown;
+                }
+                catch (Exception e) when (e is not OutputLostException)
+                {
+                    // An unhandled exception would exit with 1, which means that the cluster is unhealthy.
+                    log.Error(e, "a bug in this program; please report it");
+                    return options.Exit.Unknown;
+                }
+            };
+        });
     }
 
     /// <summary>Polls and prints once, or repeatedly with --watch. Returns the exit code for the last report.</summary>

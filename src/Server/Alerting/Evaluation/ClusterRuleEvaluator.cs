@@ -55,9 +55,8 @@ internal sealed class ClusterRuleEvaluator(
     public void AddSamples(ClusterAnalysis analysis, int sample)
     {
         Listing.LearnMemberNames(analysis);
-        var samples = new LineWriter(
-            analysis.Snapshot.Cluster,
-            (metric, labels, value) => Add(metric, labels, sample, value)
+        var samples = new LineWriter(analysis.Snapshot.Cluster, (metric, labels, value) =>
+            Add(metric, labels, sample, value)
         );
         foreach (var family in Rules.ClusterFamilies)
         {

@@ -25,20 +25,13 @@ internal static class FamilyFactory
         string notes,
         Func<ClusterAnalysis, IEnumerable<T>> rows,
         Action<LineWriter, ClusterAnalysis, T> write
-    ) =>
-        Lines(
-            name,
-            labels,
-            help,
-            notes,
-            (lines, analysis) =>
+    ) => Lines(name, labels, help, notes, (lines, analysis) =>
+        {
+            foreach (var row in rows(analysis))
             {
-                foreach (var row in rows(analysis))
-                {
-                    write(lines, analysis, row);
-                }
+                write(lines, analysis, row);
             }
-        );
+        });
 
     public static FamilyRenderer<ClusterAnalysis> Each<T>(
         string name,
@@ -85,21 +78,14 @@ internal static class FamilyFactory
         string help,
         string notes,
         Action<LineWriter, string, StatReading> write
-    ) =>
-        Lines(
-            name,
-            labels,
-            help,
-            $"{notes} {NoOwnAnswer}",
-            (lines, analysis) =>
+    ) => Lines(name, labels, help, $"{notes} {NoOwnAnswer}", (lines, analysis) =>
+        {
+            foreach (var member in analysis.Snapshot.Members)
             {
-                foreach (var member in analysis.Snapshot.Members)
+                if (member.Reading is { } stat)
                 {
-                    if (member.Reading is { } stat)
-                    {
-                        write(lines, member.Name, stat);
-                    }
+                    write(lines, member.Name, stat);
                 }
             }
-        );
+        });
 }

@@ -18,11 +18,8 @@ internal static class PeerFamilies
             "peers[].match.",
             peer => peer.Row.Match
         ),
-        PerPeer(
-            "clustermgr_raft_peer_next_index",
-            "Log index to be sent to the peer next.",
-            "peers[].next.",
-            peer => peer.Row.Next
+        PerPeer("clustermgr_raft_peer_next_index", "Log index to be sent to the peer next.", "peers[].next.", peer =>
+            peer.Row.Next
         ),
         PerPeer(
             "clustermgr_raft_peer_lag_entries",

@@ -25,23 +25,14 @@ internal static class QuorumFamilies
                 }
             }
         ),
-        PerCluster(
-            "clustermgr_cluster_members",
-            "Members in the leader's list, learners included.",
-            Absent,
-            analysis => analysis.Raft.MemberCount
+        PerCluster("clustermgr_cluster_members", "Members in the leader's list, learners included.", Absent, analysis =>
+            analysis.Raft.MemberCount
         ),
-        PerCluster(
-            "clustermgr_cluster_voters",
-            "Members in the leader's list that vote.",
-            Absent,
-            analysis => analysis.Raft.Voters
+        PerCluster("clustermgr_cluster_voters", "Members in the leader's list that vote.", Absent, analysis =>
+            analysis.Raft.Voters
         ),
-        PerCluster(
-            "clustermgr_cluster_quorum",
-            "Number of voters that make a majority.",
-            Absent,
-            analysis => analysis.Raft.Quorum
+        PerCluster("clustermgr_cluster_quorum", "Number of voters that make a majority.", Absent, analysis =>
+            analysis.Raft.Quorum
         ),
         PerCluster(
             "clustermgr_cluster_quorum_margin",

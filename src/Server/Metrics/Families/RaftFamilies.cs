@@ -50,11 +50,8 @@ internal static class RaftFamilies
             "raft_status.transferee.",
             stat => stat.Raft.Transferee
         ),
-        PerStat(
-            "clustermgr_raft_term",
-            "Raft term. It increases with each election.",
-            "raft_status.term.",
-            stat => stat.Raft.Term
+        PerStat("clustermgr_raft_term", "Raft term. It increases with each election.", "raft_status.term.", stat =>
+            stat.Raft.Term
         ),
         PerStat(
             "clustermgr_raft_commit_index",

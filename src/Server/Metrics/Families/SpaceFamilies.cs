@@ -28,11 +28,8 @@ internal static class SpaceFamilies
         ),
         Space("clustermgr_space_free_bytes", "Free space.", "free_space.", space => space.Free),
         Space("clustermgr_space_used_bytes", "Used space.", "used_space.", space => space.Used),
-        Space(
-            "clustermgr_space_writable_bytes",
-            "Space that new data can use.",
-            "writable_space.",
-            space => space.Writable
+        Space("clustermgr_space_writable_bytes", "Space that new data can use.", "writable_space.", space =>
+            space.Writable
         ),
         Space(
             "clustermgr_space_readonly_bytes",
@@ -47,11 +44,8 @@ internal static class SpaceFamilies
             space => space.Reserved
         ),
         Space("clustermgr_nodes", "Registered nodes.", "total_blob_node, total_shard_node.", space => space.Nodes),
-        Space(
-            "clustermgr_space_disks",
-            "Registered disks of all IDCs, in any state.",
-            "total_disk.",
-            space => space.Disks
+        Space("clustermgr_space_disks", "Registered disks of all IDCs, in any state.", "total_disk.", space =>
+            space.Disks
         ),
         Idc(
             "clustermgr_disks_registered",
@@ -92,11 +86,8 @@ internal static class SpaceFamilies
             "Disks that accept writes: available, sending heartbeats, and neither failed nor hung.",
             storage => storage.CountUsable
         ),
-        Idc(
-            "clustermgr_chunks",
-            "Chunks that the disks can hold.",
-            $"disk_stat_infos[].total_chunk. {Absent}",
-            idc => idc.Chunks
+        Idc("clustermgr_chunks", "Chunks that the disks can hold.", $"disk_stat_infos[].total_chunk. {Absent}", idc =>
+            idc.Chunks
         ),
         Idc(
             "clustermgr_chunks_free",
@@ -134,13 +125,8 @@ internal static class SpaceFamilies
         string notes,
         Func<SpaceReading, SampleValue> value
     ) =>
-        Each(
-            name,
-            "node_type",
-            $"{help} {CanBeOld}",
-            $"{notes} {Absent}",
-            GetNodeTypes,
-            (lines, node) => lines.Add(value(node.Space), node.Type)
+        Each(name, "node_type", $"{help} {CanBeOld}", $"{notes} {Absent}", GetNodeTypes, (lines, node) =>
+            lines.Add(value(node.Space), node.Type)
         );
 
     private static FamilyRenderer<ClusterAnalysis> Idc(
@@ -149,13 +135,8 @@ internal static class SpaceFamilies
         string notes,
         Func<IdcReading, SampleValue> value
     ) =>
-        Each(
-            name,
-            "node_type idc",
-            $"{help} {CanBeOld}",
-            notes,
-            GetIdcs,
-            (lines, row) => lines.Add(value(row.Idc), row.Type, row.Idc.Idc)
+        Each(name, "node_type idc", $"{help} {CanBeOld}", notes, GetIdcs, (lines, row) =>
+            lines.Add(value(row.Idc), row.Type, row.Idc.Idc)
         );
 
     /// <summary>Any sidecar can be the first to page for a disk, so each one reports these counts.</summary>

@@ -24,11 +24,8 @@ internal static class VolumeFamilies
                 lines.Add(volumes?.Unlocking, "unlocking");
             }
         ),
-        PerCluster(
-            "clustermgr_volumes_registered",
-            "All volumes.",
-            $"volume_stat.total_volume. {Absent}",
-            analysis => GetVolumes(analysis)?.Total
+        PerCluster("clustermgr_volumes_registered", "All volumes.", $"volume_stat.total_volume. {Absent}", analysis =>
+            GetVolumes(analysis)?.Total
         ),
         PerCluster(
             "clustermgr_volumes_allocatable",

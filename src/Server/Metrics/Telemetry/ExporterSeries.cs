@@ -32,11 +32,8 @@ internal static class ExporterSeries
             "ClustermgrRulesOutdated fires if the rules in Prometheus have a lower version.",
             reading => reading.RulesVersion
         ),
-        One(
-            "clustermgr_exporter_clusters",
-            "Number of clusters that this exporter polls.",
-            "",
-            reading => reading.Config.Clusters
+        One("clustermgr_exporter_clusters", "Number of clusters that this exporter polls.", "", reading =>
+            reading.Config.Clusters
         ),
         Many(
             "clustermgr_exporter_shard_info",
@@ -184,24 +181,15 @@ internal static class ExporterSeries
         OfProcess("process_resident_memory_bytes", "Resident memory size.", process => process.ResidentBytes),
         OfProcess("process_virtual_memory_bytes", "Virtual memory size.", process => process.VirtualBytes),
         OfProcess("process_open_fds", "Open file descriptors.", process => process.OpenFds),
-        One(
-            "process_max_fds",
-            "Limit of open file descriptors.",
-            $"Absent if there is no limit. {NoProc}",
-            reading => reading.Process?.MaxFds
+        One("process_max_fds", "Limit of open file descriptors.", $"Absent if there is no limit. {NoProc}", reading =>
+            reading.Process?.MaxFds
         ),
         OfProcess("process_threads", "Threads of the exporter's process.", process => process.Threads),
-        OfProcess(
-            "process_start_time_seconds",
-            "Unix time at which the process started.",
-            process => process.StartTimeSeconds
+        OfProcess("process_start_time_seconds", "Unix time at which the process started.", process =>
+            process.StartTimeSeconds
         ),
-        Many(
-            "dotnet_collection_count_total",
-            "generation",
-            "Garbage collections.",
-            "",
-            _ => Enumerable.Range(0, GC.MaxGeneration + 1).Select(i => new Line(GC.CollectionCount(i), $"{i}"))
+        Many("dotnet_collection_count_total", "generation", "Garbage collections.", "", _ =>
+            Enumerable.Range(0, GC.MaxGeneration + 1).Select(i => new Line(GC.CollectionCount(i), $"{i}"))
         ),
         One("dotnet_total_memory_bytes", "Allocated managed memory.", "", _ => GC.GetTotalMemory(false)),
         One(
@@ -210,18 +198,12 @@ internal static class ExporterSeries
             "",
             _ => GC.GetTotalAllocatedBytes()
         ),
-        One(
-            "dotnet_gc_pause_seconds_total",
-            "Time in which garbage collections paused the program.",
-            "",
-            _ => GC.GetTotalPauseDuration().TotalSeconds
+        One("dotnet_gc_pause_seconds_total", "Time in which garbage collections paused the program.", "", _ =>
+            GC.GetTotalPauseDuration().TotalSeconds
         ),
         One("dotnet_threadpool_num_threads", "Threads of the thread pool.", "", _ => ThreadPool.ThreadCount),
-        One(
-            "dotnet_threadpool_queue_length",
-            "Work items waiting for a thread.",
-            "",
-            _ => ThreadPool.PendingWorkItemCount
+        One("dotnet_threadpool_queue_length", "Work items waiting for a thread.", "", _ =>
+            ThreadPool.PendingWorkItemCount
         ),
     ];
 

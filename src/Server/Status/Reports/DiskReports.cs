@@ -86,9 +86,8 @@ internal static class DiskReports
             .AddNumber(UiMessages.Volumes, count => ReportCell.Count<long>(count.Value))
             .AddNumber(UiMessages.CanLoseData, count => Left(count.Key.DataLeft, "may be lost"))
             .AddNumber(UiMessages.CanLoseWrites, count => Left(count.Key.WritesLeft, "stopped"))
-            .Build(
-                "scanned volumes",
-                key: count => $"{count.Key.CodeMode} {count.Key.Missing} {count.Key.Lost} {count.Key.Unwritable}"
+            .Build("scanned volumes", key: count =>
+                $"{count.Key.CodeMode} {count.Key.Missing} {count.Key.Lost} {count.Key.Unwritable}"
             );
 
     /// <param name="exhaustedText">The text for a negative number, such as "may be lost".</param>

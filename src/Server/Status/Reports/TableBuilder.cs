@@ -24,12 +24,8 @@ internal sealed class TableBuilder<T>(IEnumerable<T> items)
 
     /// <summary>Adds a column that shows an age on the status page, and is left out in a terminal.</summary>
     public TableBuilder<T> AddAge(Message title, Func<T, DateTimeOffset?> time, bool isNumeric = true) =>
-        Append(
-            ReportColumn.From(title, isNumeric) with
-            {
-                IsForPageOnly = true,
-            },
-            item => new(ReportCell.Unknown) { Html = TimeText.Ago(time(item)) }
+        Append(ReportColumn.From(title, isNumeric) with { IsForPageOnly = true }, item =>
+            new(ReportCell.Unknown) { Html = TimeText.Ago(time(item)) }
         );
 
     /// <param name="key">Returns the key of a row; default: the text of its first cell.</param>

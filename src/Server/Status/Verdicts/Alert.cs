@@ -96,9 +96,9 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
             GetLabel("task"),
             GetLabel("disk_id")
         );
-        var condition =
-            analysis.Diagnosis.Holding.FirstOrDefault(held => held.Kind.Name == name && held.Subject == subject)
-            ?? Kind?.No;
+        var condition = analysis.Diagnosis.Holding.FirstOrDefault(held =>
+            held.Kind.Name == name && held.Subject == subject
+        ) ?? Kind?.No;
         var page = key is null
             ? null
             : analysis
@@ -108,8 +108,7 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
         {
             Condition = condition,
             Page = page,
-            Incident =
-                analysis.FindIncident(condition)
+            Incident = analysis.FindIncident(condition)
                 ?? analysis.Incidents.FirstOrDefault(incident => incident.Cause == page?.Cause),
         };
     }

@@ -64,9 +64,8 @@ internal static class HostTable
             .Add(UiMessages.Disk, disk => ReportCell.Id(disk.Id))
             .Add(UiMessages.Path, disk => ReportCell.From(disk.Path))
             .Add(UiMessages.State, State)
-            .Add(
-                UiMessages.Health,
-                disk => disk.Measured is { } measured ? DiskReports.Health(measured.Health) : ReportCell.Unknown
+            .Add(UiMessages.Health, disk =>
+                disk.Measured is { } measured ? DiskReports.Health(measured.Health) : ReportCell.Unknown
             )
             .AddNumber(
                 UiMessages.LatencyAndPeers,

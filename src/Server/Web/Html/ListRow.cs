@@ -25,45 +25,25 @@ internal static class ListRow
     [
         new("cluster", ReportColumn.From(UiMessages.Cluster), false, status => SortValue.From(status.Snapshot.Cluster)),
         Verdict,
-        new(
-            "writes",
-            ReportColumn.From(UiMessages.ClientsCanWrite),
-            Descending: true,
-            status => SortValue.From((int?)status.Analysis.Clients.Shown.Writes?.Answer)
+        new("writes", ReportColumn.From(UiMessages.ClientsCanWrite), Descending: true, status =>
+            SortValue.From((int?)status.Analysis.Clients.Shown.Writes?.Answer)
         ),
-        new(
-            "leader",
-            ReportColumn.From(UiMessages.Leader),
-            false,
-            status => SortValue.From(GetLeaderName(status.Analysis.Raft.DescribeLeader()))
+        new("leader", ReportColumn.From(UiMessages.Leader), false, status =>
+            SortValue.From(GetLeaderName(status.Analysis.Raft.DescribeLeader()))
         ),
-        new(
-            "members",
-            ReportColumn.From(UiMessages.MembersUp, isNumeric: true),
-            Descending: false,
-            status =>
-            {
-                var (up, members) = status.Analysis.Raft.CountMembers();
-                return SortValue.From((double)up / members);
-            }
+        new("members", ReportColumn.From(UiMessages.MembersUp, isNumeric: true), Descending: false, status =>
+        {
+            var (up, members) = status.Analysis.Raft.CountMembers();
+            return SortValue.From((double)up / members);
+        }),
+        new("margin", ReportColumn.From(UiMessages.FaultTolerance, isNumeric: true), false, status =>
+            SortValue.From(status.Analysis.Raft.QuorumMargin)
         ),
-        new(
-            "margin",
-            ReportColumn.From(UiMessages.FaultTolerance, isNumeric: true),
-            false,
-            status => SortValue.From(status.Analysis.Raft.QuorumMargin)
+        new("broken", ReportColumn.From(UiMessages.BrokenDisks, isNumeric: true), Descending: true, status =>
+            SortValue.From(DiskFacts.CountOutOfService(status.Analysis.Storage))
         ),
-        new(
-            "broken",
-            ReportColumn.From(UiMessages.BrokenDisks, isNumeric: true),
-            Descending: true,
-            status => SortValue.From(DiskFacts.CountOutOfService(status.Analysis.Storage))
-        ),
-        new(
-            "space",
-            ReportColumn.From(UiMessages.WritableSpace),
-            Descending: false,
-            status => SortValue.From(WritableShare(status.Analysis))
+        new("space", ReportColumn.From(UiMessages.WritableSpace), Descending: false, status =>
+            SortValue.From(WritableShare(status.Analysis))
         ),
     ];
 
@@ -110,17 +90,14 @@ internal static class ListRow
             ),
             Leader(analysis.Raft.DescribeLeader()),
             HtmlText.Highlight(up < members, UiMessages.PartOf(up, members)),
-            HtmlText.OrUnknown(
-                analysis.Raft.QuorumMargin,
-                margin =>
-                    HtmlText.Highlight(
-                        SummaryTiles.IsMarginLow(margin, members),
-                        margin < 0 ? UiMessages.QuorumIsLost : HtmlText.Count((int?)margin)
-                    )
+            HtmlText.OrUnknown(analysis.Raft.QuorumMargin, margin =>
+                HtmlText.Highlight(
+                    SummaryTiles.IsMarginLow(margin, members),
+                    margin < 0 ? UiMessages.QuorumIsLost : HtmlText.Count((int?)margin)
+                )
             ),
-            HtmlText.OrUnknown(
-                DiskFacts.CountOutOfService(analysis.Storage),
-                disks => HtmlText.Highlight(disks > 0, HtmlText.Count((long?)disks))
+            HtmlText.OrUnknown(DiskFacts.CountOutOfService(analysis.Storage), disks =>
+                HtmlText.Highlight(disks > 0, HtmlText.Count((long?)disks))
             ),
             Space(WritableShare(analysis)),
         ];

@@ -57,20 +57,17 @@ internal sealed class WatchedFault
         List<PageKey> open = [];
         foreach (var second in new Period(0, _periods[^1].To).Seconds)
         {
-            run.At(
-                $"{second + 2}",
-                () =>
+            run.At($"{second + 2}", () =>
+            {
+                var analysis = run.Watchers[0].Analysis!;
+                var before = open;
+                open = [.. analysis.Paging.Open.Select(page => page.Key)];
+                _opened.AddRange(open.Except(before).Select(key => (second, key)));
+                if (_periods.Any(period => period.Contains(second)))
                 {
-                    var analysis = run.Watchers[0].Analysis!;
-                    var before = open;
-                    open = [.. analysis.Paging.Open.Select(page => page.Key)];
-                    _opened.AddRange(open.Except(before).Select(key => (second, key)));
-                    if (_periods.Any(period => period.Contains(second)))
-                    {
-                        _seen[second] = analysis;
-                    }
+                    _seen[second] = analysis;
                 }
-            );
+            });
         }
     }
 
@@ -140,9 +137,8 @@ internal sealed class WatchedFault
             if ((alone.Raft.Leader?.Name == member.Name) == (beside.Raft.Leader?.Name == member.Name))
             {
                 yield return ($"a restart of {member.Name}", analysis => analysis.Raft.SafeToRestart[index] is true);
-                yield return (
-                    $"a transfer to {member.Name}",
-                    analysis => LeaderGuards.Transfer(analysis, (ulong)index + 1).Objections.IsEmpty
+                yield return ($"a transfer to {member.Name}", analysis =>
+                    LeaderGuards.Transfer(analysis, (ulong)index + 1).Objections.IsEmpty
                 );
             }
         }

@@ -134,20 +134,17 @@ internal sealed class DashboardRun(DashboardIncident incident, DashboardLayout l
         for (var second = 0; second <= _recoveredAt.TotalSeconds; second += 5)
         {
             var at = TimeSpan.FromSeconds(second);
-            run.At(
-                $"{second + IncidentRun.ScrapeOffset.TotalSeconds}",
-                () =>
-                {
-                    cluster.Advance();
-                    _truth.Add(
-                        new(
-                            at,
-                            cluster.HasQuorum,
-                            TruePanel.All.ToDictionary(panel => panel, panel => panel.GetRows(cluster))
-                        )
-                    );
-                }
-            );
+            run.At($"{second + IncidentRun.ScrapeOffset.TotalSeconds}", () =>
+            {
+                cluster.Advance();
+                _truth.Add(
+                    new(
+                        at,
+                        cluster.HasQuorum,
+                        TruePanel.All.ToDictionary(panel => panel, panel => panel.GetRows(cluster))
+                    )
+                );
+            });
         }
     }
 

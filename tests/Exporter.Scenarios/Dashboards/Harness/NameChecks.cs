@@ -81,8 +81,7 @@ internal static partial class NameChecks
         foreach (var step in Objects(panel, "transformations"))
         {
             var options = step["options"] as JsonObject;
-            var names =
-                options?["include"]?["names"]?.AsArray().Select(name => name!.GetValue<string>())
+            var names = options?["include"]?["names"]?.AsArray().Select(name => name!.GetValue<string>())
                 ?? (options?["indexByName"] as JsonObject)?.Select(entry => entry.Key)
                 ?? [];
             foreach (var name in names.Where(name => !all.Contains(name)))

@@ -58,10 +58,8 @@ internal sealed record TruePanel(string[] Queries, string[] By, Func<TrueCluster
                 CanBeKnown = cluster => cluster.CanBeListed,
             },
             Members("G", FindSafety),
-            Members(
-                "H",
-                (cluster, member) =>
-                    new(member.HttpHost, cluster.GetSilence(member) - Poll, cluster.GetSilence(member) + Poll)
+            Members("H", (cluster, member) =>
+                new(member.HttpHost, cluster.GetSilence(member) - Poll, cluster.GetSilence(member) + Poll)
             ),
             Members("I", (_, member) => Reported(member, member.ReadOnly ? 1 : 0)),
         ];
@@ -101,17 +99,14 @@ internal sealed record TruePanel(string[] Queries, string[] By, Func<TrueCluster
             Flag(cluster => cluster.IsFull && cluster.WritableShare < 0.05, "fleet/Nearly full/A"),
             // A forecast needs six hours of samples, so any value would be invented.
             new(["fleet/Clusters/J"], [], _ => []),
-            new(
-                ["cluster/Disks that are not normal/A"],
-                ["disk_id", "state"],
-                cluster => FindAbnormal(cluster).DefaultIfEmpty(new("", 0))
+            new(["cluster/Disks that are not normal/A"], ["disk_id", "state"], cluster =>
+                FindAbnormal(cluster).DefaultIfEmpty(new("", 0))
             ),
             Idcs("A", disks => disks.Count()),
             Idcs("B", disks => disks.Count(disk => TrueCluster.HoldsData(disk) && !IsLost(disk) && !disk.Readonly)),
             Idcs("C", disks => (double)disks.Count(TrueCluster.IsSilent) / disks.Count(TrueCluster.HoldsData)),
-            Idcs(
-                "D",
-                disks => disks.Count(disk => disk.Status == SimulatedDiskStatus.Broken || TrueCluster.IsHung(disk))
+            Idcs("D", disks =>
+                disks.Count(disk => disk.Status == SimulatedDiskStatus.Broken || TrueCluster.IsHung(disk))
             ),
             Idcs("E", disks => disks.Count(disk => disk.Status == SimulatedDiskStatus.Repairing)),
             Idcs("F", disks => disks.Count(disk => disk.Readonly)),
@@ -131,17 +126,13 @@ internal sealed record TruePanel(string[] Queries, string[] By, Func<TrueCluster
                 "cluster/Disks to repair or drop/D"
             ),
             Repairs((cluster, repair) => Age(cluster.GetPause(repair)), "cluster/Disks to repair or drop/E"),
-            new(
-                ["cluster/Waiting jobs/A"],
-                ["task"],
-                cluster => [new("disk_repair", cluster.Repairs.Values.Sum(repair => repair.Left)), new("disk_drop", 0)]
+            new(["cluster/Waiting jobs/A"], ["task"], cluster =>
+                [new("disk_repair", cluster.Repairs.Values.Sum(repair => repair.Left)), new("disk_drop", 0)]
             ),
             Tile(cluster => cluster.Repairs.Count, "cluster/Disks that wait/A"),
             Tile(cluster => cluster.Disks.Count(disk => disk.Dropping), "cluster/Disks that wait/B"),
-            new(
-                ["cluster/Time since the last progress/A"],
-                [],
-                cluster => cluster.Repairs.Values.Select(cluster.GetPause).Order().Take(1).Select(Age)
+            new(["cluster/Time since the last progress/A"], [], cluster =>
+                cluster.Repairs.Values.Select(cluster.GetPause).Order().Take(1).Select(Age)
             ),
             // No incident drops a disk.
             new(["cluster/Time since the last progress/B"], [], _ => []),
@@ -161,24 +152,18 @@ internal sealed record TruePanel(string[] Queries, string[] By, Func<TrueCluster
         Tile(cluster => holds(cluster) ? 1 : 0, query);
 
     private static TruePanel Members(string column, Func<TrueCluster, Member, TrueRow> find) =>
-        new(
-            [$"cluster/Members/{column}"],
-            ["member", "state", "node_id"],
-            cluster => cluster.State.Raft.Members.Select(member => find(cluster, member))
+        new([$"cluster/Members/{column}"], ["member", "state", "node_id"], cluster =>
+            cluster.State.Raft.Members.Select(member => find(cluster, member))
         );
 
     private static TruePanel Idcs(string column, Func<IEnumerable<Disk>, double> count) =>
-        new(
-            [$"cluster/Disks by IDC/{column}"],
-            ["idc"],
-            cluster => cluster.Disks.GroupBy(disk => disk.Host.Idc, (idc, disks) => new TrueRow(idc, count(disks)))
+        new([$"cluster/Disks by IDC/{column}"], ["idc"], cluster =>
+            cluster.Disks.GroupBy(disk => disk.Host.Idc, (idc, disks) => new TrueRow(idc, count(disks)))
         );
 
     private static TruePanel Repairs(Func<TrueCluster, TrueRepair, TrueRow> find, params string[] queries) =>
-        new(
-            queries,
-            ["disk_id"],
-            cluster => cluster.Repairs.Select(repair => find(cluster, repair.Value) with { Key = $"{repair.Key}" })
+        new(queries, ["disk_id"], cluster =>
+            cluster.Repairs.Select(repair => find(cluster, repair.Value) with { Key = $"{repair.Key}" })
         );
 
     private static TrueRow Reported(Member member, double value, string label = "") =>

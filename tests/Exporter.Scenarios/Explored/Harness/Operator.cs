@@ -100,23 +100,19 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
             RemediationAction.TransferLeadership => cluster.TryDo($"transfer {remedy.Targets[0]}"),
             RemediationAction.OpenMember => ForEach(remedy, name => cluster.TryDo($"readonly {Find(name)?.Id} off")),
             RemediationAction.StartBlobnodes => ForEach(remedy, name => cluster.TryDo($"host {GetNumber(name)} on")),
-            RemediationAction.StartProxy => ForEach(
-                remedy,
-                name => cluster.TryDo($"service PROXY on {cluster.GetIdc(name)}")
+            RemediationAction.StartProxy => ForEach(remedy, name =>
+                cluster.TryDo($"service PROXY on {cluster.GetIdc(name)}")
             ),
             RemediationAction.StartScheduler when remedy.Targets.IsEmpty => cluster.TryDo("service SCHEDULER on"),
-            RemediationAction.RestartBlobnode => ForEach(
-                remedy,
-                name => cluster.TryDo($"host {GetNumber(name)} off") && cluster.TryDo($"host {GetNumber(name)} on")
+            RemediationAction.RestartBlobnode => ForEach(remedy, name =>
+                cluster.TryDo($"host {GetNumber(name)} off") && cluster.TryDo($"host {GetNumber(name)} on")
             ),
             RemediationAction.RestartProxy => ForEach(remedy, name => Restart("PROXY", name)),
-            RemediationAction.RestartScheduler when !remedy.Targets.IsEmpty => ForEach(
-                remedy,
-                name => Restart("SCHEDULER", name)
+            RemediationAction.RestartScheduler when !remedy.Targets.IsEmpty => ForEach(remedy, name =>
+                Restart("SCHEDULER", name)
             ),
-            RemediationAction.StartScheduler => ForEach(
-                remedy,
-                name => cluster.TryDo($"service SCHEDULER on {cluster.GetIdc(name)}")
+            RemediationAction.StartScheduler => ForEach(remedy, name =>
+                cluster.TryDo($"service SCHEDULER on {cluster.GetIdc(name)}")
             ),
             RemediationAction.RestartScheduler => cluster.TryDo("service SCHEDULER off")
                 && cluster.TryDo("service SCHEDULER on"),

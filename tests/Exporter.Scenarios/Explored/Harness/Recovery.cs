@@ -44,11 +44,10 @@ internal sealed class Recovery
     {
         _now = now;
         var isHurt = !now.IsReadOnly && now.Clients.Any(client => !client.Writes || !client.Reads);
-        var pages =
-            exporter
-                ?.Firing?.Where(alert => alert.Value == BuiltInRules.PageSeverity)
-                .Select(alert => alert.Key)
-                .ToList()
+        var pages = exporter
+            ?.Firing?.Where(alert => alert.Value == BuiltInRules.PageSeverity)
+            .Select(alert => alert.Key)
+            .ToList()
             ?? [];
         var incidents = exporter?.Firing is null ? (ImmutableArray<Incident>?)null : exporter.Analysis.Incidents;
         Count(now, isHurt, pages.Count > 0, incidents);

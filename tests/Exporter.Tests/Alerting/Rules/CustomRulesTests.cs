@@ -250,9 +250,8 @@ public sealed class CustomRulesTests : IDisposable
         var warnings = CustomRules.Check(ConfigLoader.Load(file, new Dictionary<string, string>())).Warnings;
 
         Assert.Contains(warnings, line => line.Contains("severity P1 count as tickets", StringComparison.Ordinal));
-        Assert.Contains(
-            warnings,
-            line => line.Contains("older than this exporter, or cut off", StringComparison.Ordinal)
+        Assert.Contains(warnings, line =>
+            line.Contains("older than this exporter, or cut off", StringComparison.Ordinal)
         );
     }
 

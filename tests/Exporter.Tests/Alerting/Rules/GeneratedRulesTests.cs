@@ -15,9 +15,8 @@ public sealed class GeneratedRulesTests
 
         Assert.True(exit == 0, generated);
         Assert.Equal(generated, BuiltInRules.Read());
-        Assert.All(
-            Enum.GetNames<PageKind>(),
-            name => Assert.Matches($@"alert: Clustermgr{name}\n[^""]*""{LabelNames.ToSnakeCase(name)}""", generated)
+        Assert.All(Enum.GetNames<PageKind>(), name =>
+            Assert.Matches($@"alert: Clustermgr{name}\n[^""]*""{LabelNames.ToSnakeCase(name)}""", generated)
         );
     }
 

@@ -127,9 +127,8 @@ public sealed class AlertmanagerSenderTests
             await sender.WaitUntilIdleAsync(TestContext.Current.CancellationToken);
         }
 
-        Assert.All(
-            lastBodies,
-            body => Assert.Contains("\"endsAt\":\"2026-11-30T00:00:00", body, StringComparison.Ordinal)
+        Assert.All(lastBodies, body =>
+            Assert.Contains("\"endsAt\":\"2026-11-30T00:00:00", body, StringComparison.Ordinal)
         );
     }
 
@@ -299,9 +298,8 @@ public sealed class AlertmanagerSenderTests
     {
         await using var server = Server(() => RawServer.Response(200, ""));
         var known = false;
-        await using var sender = CreateSender(
-            server.Port,
-            () => known ? [IPAddress.Loopback] : throw new SocketException((int)SocketError.HostNotFound)
+        await using var sender = CreateSender(server.Port, () =>
+            known ? [IPAddress.Loopback] : throw new SocketException((int)SocketError.HostNotFound)
         );
         Evaluate(sender, Message("a"));
         await Wait.UntilAsync(() => Counts.GetValueOrDefault("dns") == 1);

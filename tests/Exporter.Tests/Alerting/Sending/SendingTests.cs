@@ -27,20 +27,17 @@ public sealed class SendingTests : IDisposable
         Assert.Equal(AlertState.Pending, Assert.Single(harness.Active).State);
         harness.Ticks(13, up: false);
         Assert.Equal(["00:00:40", "00:01:40", "00:02:40"], _sent.All.Select(sent => $"{sent.At - AlertHarness.Start}"));
-        Assert.All(
-            _sent.All,
-            sent =>
-            {
-                Assert.Equal(TimeSpan.FromMinutes(4), sent.Message.EndsAt - sent.At);
-                Assert.Equal(AlertHarness.Start.AddSeconds(40), sent.Message.StartsAt);
-                Assert.Equal("m of a is down, eu1", sent.Message.Annotations.Single().Value);
-                Assert.Equal("http://exporter:19998/?cluster=a", sent.Message.GeneratorUrl);
-                Assert.Equal(
-                    "alertname=ClustermgrDown cluster=a member=m severity=page site=eu1",
-                    string.Join(' ', sent.Message.Labels.Select(label => $"{label.Key}={label.Value}"))
-                );
-            }
-        );
+        Assert.All(_sent.All, sent =>
+        {
+            Assert.Equal(TimeSpan.FromMinutes(4), sent.Message.EndsAt - sent.At);
+            Assert.Equal(AlertHarness.Start.AddSeconds(40), sent.Message.StartsAt);
+            Assert.Equal("m of a is down, eu1", sent.Message.Annotations.Single().Value);
+            Assert.Equal("http://exporter:19998/?cluster=a", sent.Message.GeneratorUrl);
+            Assert.Equal(
+                "alertname=ClustermgrDown cluster=a member=m severity=page site=eu1",
+                string.Join(' ', sent.Message.Labels.Select(label => $"{label.Key}={label.Value}"))
+            );
+        });
 
         _sent.All.Clear();
         harness.Ticks(130, up: true);
@@ -145,9 +142,8 @@ public sealed class SendingTests : IDisposable
             harness.Kill();
             var ended = received.All.FindIndex(sent => sent.Message.Resolved);
             Assert.True(ended >= 0, $"{kill}: its end was not sent");
-            Assert.All(
-                received.All.Skip(ended),
-                sent => Assert.True(sent.Message.Resolved, $"{kill}: sent again after its end")
+            Assert.All(received.All.Skip(ended), sent =>
+                Assert.True(sent.Message.Resolved, $"{kill}: sent again after its end")
             );
             Assert.True(
                 received.All[ended].At >= AlertHarness.Start.AddSeconds(endsAt * 10),
@@ -411,14 +407,11 @@ public sealed class SendingTests : IDisposable
         harness.Ticks(10, up: false);
         harness.Ticks(2, up: true);
         Assert.True(_sent.All[^1].Message.Resolved);
-        Assert.All(
-            _sent.All,
-            sent =>
-            {
-                Assert.Equal("m of a is down, eu1", sent.Message.Annotations.Single().Value);
-                Assert.True(sent.Message.StartsAt <= sent.Message.EndsAt);
-            }
-        );
+        Assert.All(_sent.All, sent =>
+        {
+            Assert.Equal("m of a is down, eu1", sent.Message.Annotations.Single().Value);
+            Assert.True(sent.Message.StartsAt <= sent.Message.EndsAt);
+        });
     }
 
     [Fact]

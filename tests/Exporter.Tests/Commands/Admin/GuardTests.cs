@@ -92,13 +92,11 @@ public sealed class GuardTests
     public void LeaderTransferGuardObjectsWhenTheLagOfTheTargetIsUnknown()
     {
         var analysis = ClusterDiagram.Cluster("1L 2 3");
-        analysis = Stages.Analyze(
-            analysis.Snapshot,
-            raft: stage =>
-                stage with
-                {
-                    Peers = [.. analysis.Raft.Peers.Select(peer => peer with { LagEntries = null })],
-                }
+        analysis = Stages.Analyze(analysis.Snapshot, raft: stage =>
+            stage with
+            {
+                Peers = [.. analysis.Raft.Peers.Select(peer => peer with { LagEntries = null })],
+            }
         );
         Assert.Contains(
             "the leader does not report how far node 2 (2:9998) lags behind: until it has caught up the leader takes no "

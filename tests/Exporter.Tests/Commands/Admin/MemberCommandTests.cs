@@ -126,9 +126,8 @@ public sealed class MemberCommandTests : IDisposable
             """,
             _acted.Screen
         );
-        Assert.Contains(
-            _acted.Cluster.Members,
-            member => member is { Id: 4, Learner: false, RaftHost: "10.0.0.4:10110", HttpHost: "10.0.0.4:9998" }
+        Assert.Contains(_acted.Cluster.Members, member =>
+            member is { Id: 4, Learner: false, RaftHost: "10.0.0.4:10110", HttpHost: "10.0.0.4:9998" }
         );
     }
 

@@ -22,24 +22,21 @@ public sealed class SidecarParityTests
     [InlineData("isolate 3", 60)]
     [InlineData("fault 3 garbage", 2)]
     public void GuardsGiveTheSameResultWithOneMemberUrlAsWithAll(string fault, double secondsAgo) =>
-        Assert.All(
-            Commands,
-            command =>
-            {
-                var expected = Run(null, command);
-                Assert.Equal(expected, Run(1, command));
-                Assert.Equal(expected, Run(2, command));
+        Assert.All(Commands, command =>
+        {
+            var expected = Run(null, command);
+            Assert.Equal(expected, Run(1, command));
+            Assert.Equal(expected, Run(2, command));
 
-                string Run(ulong? local, string line)
-                {
-                    using var cli = new AdminCliFixture { LocalMember = local };
-                    cli.Break(fault);
-                    cli.Pass(secondsAgo);
-                    var (exit, _, error) = cli.Run(line);
-                    return $"exit {exit}, {cli.Cluster.WritesReceived} writes\n{error}";
-                }
+            string Run(ulong? local, string line)
+            {
+                using var cli = new AdminCliFixture { LocalMember = local };
+                cli.Break(fault);
+                cli.Pass(secondsAgo);
+                var (exit, _, error) = cli.Run(line);
+                return $"exit {exit}, {cli.Cluster.WritesReceived} writes\n{error}";
             }
-        );
+        });
 
     [Theory]
     [InlineData("kill 2", "disk list")]

@@ -132,9 +132,8 @@ public sealed class DiskCommandTests
 
         var listed = acted.Run("disk list -o json");
 
-        Assert.All(
-            acted.Cluster.DiskIds,
-            disk => Assert.Contains($"\"id\": \"{disk}\",", listed.Output, StringComparison.Ordinal)
+        Assert.All(acted.Cluster.DiskIds, disk =>
+            Assert.Contains($"\"id\": \"{disk}\",", listed.Output, StringComparison.Ordinal)
         );
         Assert.Equal("", listed.Error);
     }

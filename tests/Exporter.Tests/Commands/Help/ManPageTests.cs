@@ -15,9 +15,8 @@ public sealed class ManPageTests
     {
         var help = HelpText.Generate(Root, columns: 1000);
 
-        Assert.All(
-            Root.Tree.SelectMany(verb => verb.Commands),
-            verb => Assert.EndsWith(".", verb.Summary, StringComparison.Ordinal)
+        Assert.All(Root.Tree.SelectMany(verb => verb.Commands), verb =>
+            Assert.EndsWith(".", verb.Summary, StringComparison.Ordinal)
         );
         Assert.All(Root.Commands, verb => Assert.Matches($"(?m)^  {verb.Name} .*{Regex.Escape(verb.Summary)}$", help));
     }
@@ -43,22 +42,18 @@ public sealed class ManPageTests
 
         Assert.Equal(0, exit);
         Assert.Contains("clustermgr-exporter 1.2.3", read, StringComparison.Ordinal);
-        Assert.All(
-            Root.Tree.Where(verb => !verb.Commands.Any()),
-            verb => Assert.Contains($"   {verb.Path}", output, StringComparison.Ordinal)
+        Assert.All(Root.Tree.Where(verb => !verb.Commands.Any()), verb =>
+            Assert.Contains($"   {verb.Path}", output, StringComparison.Ordinal)
         );
-        Assert.All(
-            Root.Tree.SelectMany(verb => verb.Flags),
-            flag =>
-            {
-                Assert.Contains($"{flag.Name}", read, StringComparison.Ordinal);
-                Assert.Contains(
-                    string.Join(' ', flag.Text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
-                    read,
-                    StringComparison.Ordinal
-                );
-            }
-        );
+        Assert.All(Root.Tree.SelectMany(verb => verb.Flags), flag =>
+        {
+            Assert.Contains($"{flag.Name}", read, StringComparison.Ordinal);
+            Assert.Contains(
+                string.Join(' ', flag.Text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
+                read,
+                StringComparison.Ordinal
+            );
+        });
         Assert.Contains("EXIT STATUS 0 Success", read, StringComparison.Ordinal);
         Assert.Contains("3 A write was sent, but no effect was seen.", read, StringComparison.Ordinal);
         Assert.DoesNotContain("--clustermgr.auth.secret ", read, StringComparison.Ordinal);

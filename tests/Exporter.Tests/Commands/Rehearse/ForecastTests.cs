@@ -49,16 +49,14 @@ public sealed class ForecastTests(ITestOutputHelper output)
             actual.Select(alert => alert.Key).Order(),
             predicted.Select(alert => alert.Rule.ShortName).Order()
         );
-        Assert.All(
-            predicted,
-            alert =>
-                Assert.InRange(
-                    actual[alert.Rule.ShortName].Min(period => period.From) + LabelOffset,
-                    alert.FiresAt - MaxDistance,
-                    alert.FiresAt
-                        + MaxDistance
-                        + (Matrix.TicketNames.Contains(alert.Rule.ShortName) ? TicketDelivery : default)
-                )
+        Assert.All(predicted, alert =>
+            Assert.InRange(
+                actual[alert.Rule.ShortName].Min(period => period.From) + LabelOffset,
+                alert.FiresAt - MaxDistance,
+                alert.FiresAt
+                    + MaxDistance
+                    + (Matrix.TicketNames.Contains(alert.Rule.ShortName) ? TicketDelivery : default)
+            )
         );
     }
 }

@@ -35,9 +35,8 @@ public sealed partial class DashboardsCommandTests
         var (exit, output, error) = CommandOutput.Run("dashboards", $"--output={made}");
 
         Assert.Equal((0, "", $"written to {made}: fleet.json, cluster.json, exporter.json\n"), (exit, output, error));
-        Assert.All(
-            DashboardsCommand.Names,
-            name => Assert.Equal(Shipped(name), File.ReadAllText(Path.Combine(made, $"{name}.json")))
+        Assert.All(DashboardsCommand.Names, name =>
+            Assert.Equal(Shipped(name), File.ReadAllText(Path.Combine(made, $"{name}.json")))
         );
     }
 

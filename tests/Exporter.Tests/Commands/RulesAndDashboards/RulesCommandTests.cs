@@ -77,9 +77,8 @@ public sealed class RulesCommandTests
     /// <summary>Mimir rejects a group with more rules than its configured limit.</summary>
     [Fact]
     public void NoGroupHasMoreThanFiftyRules() =>
-        Assert.All(
-            Regex.Split(Print(), "^ *- name: ", RegexOptions.Multiline)[1..],
-            group => Assert.InRange(Regex.Count(group, "^ *- (alert|record): ", RegexOptions.Multiline), 1, 50)
+        Assert.All(Regex.Split(Print(), "^ *- name: ", RegexOptions.Multiline)[1..], group =>
+            Assert.InRange(Regex.Count(group, "^ *- (alert|record): ", RegexOptions.Multiline), 1, 50)
         );
 
     [Fact]
@@ -202,9 +201,8 @@ public sealed class RulesCommandTests
 
         var rules = Print("--watchdog", "--drop=QuorumDown,DataAtRisk,ConfigNotLoaded");
 
-        Assert.All(
-            ["AllClientsFail", "DiskBroken", "Ticket", "ExporterImpaired", "Watchdog"],
-            name => Assert.Equal(Alert(before, name), Alert(rules, name))
+        Assert.All(["AllClientsFail", "DiskBroken", "Ticket", "ExporterImpaired", "Watchdog"], name =>
+            Assert.Equal(Alert(before, name), Alert(rules, name))
         );
     }
 
@@ -280,21 +278,18 @@ public sealed class RulesCommandTests
 
         var series = Regex.Matches(rules, "(?<![a-z0-9_:])clustermgr_[a-z0-9_]+(?![a-z0-9_:])");
         Assert.NotEmpty(series);
-        Assert.All(
-            series,
-            match =>
-            {
-                var rest = rules[(match.Index + match.Length)..];
-                Assert.True(
-                    rest.StartsWith($"{{{Matchers}", StringComparison.Ordinal)
-                        || rest.StartsWith(
-                            $"{{{Matchers.Replace("\"", "\\\"", StringComparison.Ordinal)}",
-                            StringComparison.Ordinal
-                        ),
-                    rules[Math.Max(0, match.Index - 100)..(match.Index + match.Length + 60)]
-                );
-            }
-        );
+        Assert.All(series, match =>
+        {
+            var rest = rules[(match.Index + match.Length)..];
+            Assert.True(
+                rest.StartsWith($"{{{Matchers}", StringComparison.Ordinal)
+                    || rest.StartsWith(
+                        $"{{{Matchers.Replace("\"", "\\\"", StringComparison.Ordinal)}",
+                        StringComparison.Ordinal
+                    ),
+                rules[Math.Max(0, match.Index - 100)..(match.Index + match.Length + 60)]
+            );
+        });
         Assert.DoesNotMatch(":[a-z0-9_]+\\{job=", rules);
     }
 

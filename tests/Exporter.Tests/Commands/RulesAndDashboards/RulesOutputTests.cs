@@ -131,9 +131,8 @@ public sealed class RulesOutputTests : IDisposable
     [InlineData(OwnFile, "p1")]
     public void RulesThatCouldMissThePagerAreRefusedUntilTheAdvisedFlagIsGiven(string? settings, string severity)
     {
-        var changed = Init(
-            settings ?? "",
-            text => text.Replace("severity: critical", $"severity: {severity}", StringComparison.Ordinal)
+        var changed = Init(settings ?? "", text =>
+            text.Replace("severity: critical", $"severity: {severity}", StringComparison.Ordinal)
         );
         string[] command = settings is null ? ["rules", $"--output={Rules}"] : Command;
         var flag = $"--severity=page={severity}";

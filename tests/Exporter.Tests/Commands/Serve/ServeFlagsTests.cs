@@ -297,25 +297,23 @@ public sealed class ServeFlagsTests
 
     [Fact]
     public void TelemetryPathMayNotCollideWithReservedPaths() =>
-        Assert.All(
-            WebPaths.All.Append(TelemetryPath.Default).Concat(Assets.Paths),
-            path =>
-                Assert.Equal(
-                    path
-                        is not (
-                            TelemetryPath.Default
-                            or "/probe"
-                            or "/sd"
-                            or "/metrics.md"
-                            or "/alerting.md"
-                            or "/alerting-reference.md"
-                            or "/operations.md"
-                            or "/sidecars.md"
-                            or "/upgrading.md"
-                            or "/limits.md"
-                        ),
-                    TelemetryPath.Validate(path).Length > 0
-                )
+        Assert.All(WebPaths.All.Append(TelemetryPath.Default).Concat(Assets.Paths), path =>
+            Assert.Equal(
+                path
+                    is not (
+                        TelemetryPath.Default
+                        or "/probe"
+                        or "/sd"
+                        or "/metrics.md"
+                        or "/alerting.md"
+                        or "/alerting-reference.md"
+                        or "/operations.md"
+                        or "/sidecars.md"
+                        or "/upgrading.md"
+                        or "/limits.md"
+                    ),
+                TelemetryPath.Validate(path).Length > 0
+            )
         );
 
     [Fact]
@@ -384,9 +382,8 @@ public sealed class ServeFlagsTests
     {
         var shown = new ServeFlags().All.Where(option => !option.Hidden).ToList();
         Assert.Equal(33, shown.Count);
-        Assert.All(
-            shown.Where(option => option.HelpName is "URL" or "ADDRESS" or "DURATION"),
-            option => Assert.Contains($"Example: {option.Name}=", option.Description, StringComparison.Ordinal)
+        Assert.All(shown.Where(option => option.HelpName is "URL" or "ADDRESS" or "DURATION"), option =>
+            Assert.Contains($"Example: {option.Name}=", option.Description, StringComparison.Ordinal)
         );
     }
 }

@@ -16,9 +16,8 @@ public sealed class StatusPollTests
             members.Asked.Where(asked => asked.Path == "/stat").Select(asked => asked.Member)
         );
         // The long list of normal disks is read from a follower, to keep load off the leader.
-        Assert.All(
-            members.Asked.Where(asked => asked.Path != "/stat"),
-            asked => Assert.Equal(asked.Path == "/disk/list?status=1&count=200" ? "b" : "a", asked.Member)
+        Assert.All(members.Asked.Where(asked => asked.Path != "/stat"), asked =>
+            Assert.Equal(asked.Path == "/disk/list?status=1&count=200" ? "b" : "a", asked.Member)
         );
         Assert.Equal(TaskSwitches.Keys.Length, members.Paths("a", "/config/").Count());
         Assert.NotNull(analysis.Snapshot.Disks.ReadAt);
@@ -94,9 +93,8 @@ public sealed class StatusPollTests
             clusters.Select(cluster => cluster.Name),
             reports.Select(report => report.Analysis.Snapshot.Cluster)
         );
-        Assert.All(
-            reports,
-            report => Assert.Contains(report.Status.Evaluated!.Alerts, finding => finding.Name == "MemberDown")
+        Assert.All(reports, report =>
+            Assert.Contains(report.Status.Evaluated!.Alerts, finding => finding.Name == "MemberDown")
         );
     }
 

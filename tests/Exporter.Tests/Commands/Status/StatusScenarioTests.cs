@@ -203,10 +203,7 @@ public sealed class StatusScenarioTests
         if (reports == 0)
         {
             // The one-off check alone would report the cluster as healthy.
-            var report = Healthy() with
-            {
-                Alerts = reported.ForCluster("prod-z0"),
-            };
+            var report = Healthy() with { Alerts = reported.ForCluster("prod-z0") };
             Assert.Equal("cannot tell, the exporter is rate-limiting requests", report.Verdict.Text);
             Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Ticket).GetCode(report));
         }
@@ -453,10 +450,8 @@ public sealed class StatusScenarioTests
     {
         var fixture = new StatusCliFixture();
         using var cluster = fixture.Simulated();
-        var edit = new AnswerEdit(
-            "10.0.0.2:9998",
-            "/stat",
-            stat => stat["leader_host"] = "clustermgr-1.example.com:9998"
+        var edit = new AnswerEdit("10.0.0.2:9998", "/stat", stat =>
+            stat["leader_host"] = "clustermgr-1.example.com:9998"
         );
 
         var report = Assert.Single(

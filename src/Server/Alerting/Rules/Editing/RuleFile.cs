@@ -98,16 +98,14 @@ internal sealed partial record RuleBlock(string? Alert, string Text)
         this with
         {
             Text = Runbook()
-                .Replace(
-                    Text,
-                    link =>
-                        link.Groups["before"].Value
-                        + (
-                            url.Contains("{alert}", StringComparison.Ordinal)
-                                ? url.Replace("{alert}", link.Groups["anchor"].Value, StringComparison.Ordinal)
-                                : $"{url}#{link.Groups["anchor"].Value}"
-                        )
-                        + "'"
+                .Replace(Text, link =>
+                    link.Groups["before"].Value
+                    + (
+                        url.Contains("{alert}", StringComparison.Ordinal)
+                            ? url.Replace("{alert}", link.Groups["anchor"].Value, StringComparison.Ordinal)
+                            : $"{url}#{link.Groups["anchor"].Value}"
+                    )
+                    + "'"
                 ),
         };
 

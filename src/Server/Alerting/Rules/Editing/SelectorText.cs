@@ -43,14 +43,10 @@ internal sealed partial class SelectorText(string plain)
     {
         var matchers = plain.Replace("\"", quote, StringComparison.Ordinal);
         return Series()
-            .Replace(
-                expression,
-                series =>
-                    !series.Groups["name"].Success ? series.Value
-                    : series.Groups["brace"].Value.Length == 0 ? $"{series.Value}{{{matchers}}}"
-                    : series.Groups["end"].Value.Length > 0 ? $"{series.Groups["name"].Value}{{{matchers}}}"
-                    : $"{series.Groups["name"].Value}{{{matchers},"
-            );
+            .Replace(expression, series => !series.Groups["name"].Success ? series.Value
+                : series.Groups["brace"].Value.Length == 0 ? $"{series.Value}{{{matchers}}}"
+                : series.Groups["end"].Value.Length > 0 ? $"{series.Groups["name"].Value}{{{matchers}}}"
+                : $"{series.Groups["name"].Value}{{{matchers},");
     }
 
     [GeneratedRegex("""(?<=^|,\s*)[a-zA-Z_][a-zA-Z0-9_]*(?=\s*[!=])""")]
