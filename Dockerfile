@@ -1,14 +1,14 @@
 # tests/run-all.sh release also runs every RUN line of this file, unchanged. Both images are pinned: the SDK to the version with
 # which the tests last ran, and the runtime to the matching version (dotnet --list-runtimes). Update them together. For
 # arm64, build on x64 with linux-arm64 and the tools that deploy/build.sh lists.
-FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:10.0.401 AS build
+FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:11.0.100 AS build
 WORKDIR /source
 RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends clang tzdata zlib1g-dev
 COPY . .
 RUN mkdir -p artifacts/var-lib/clustermgr-exporter && dotnet publish src/Exporter -c Release -r linux-x64 -o artifacts/clustermgr-exporter
 
 # The final image has only the native binary and its libraries: no .NET, no shell, no package manager.
-FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
+FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/runtime-deps:11.0.0-resolute-chiseled
 COPY --from=build /source/artifacts/clustermgr-exporter/clustermgr-exporter /usr/bin/clustermgr-exporter
 # test-page needs the time zones of Alertmanager's time intervals.
 COPY --from=build /usr/share/zoneinfo /usr/share/zoneinfo

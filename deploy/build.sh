@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the program as one file, which runs on Linux with glibc 2.17 or later.
 #   deploy/build.sh [x64|arm64] [DIR]      the defaults are x64 and artifacts/clustermgr-exporter
-# Run it on x64, with the .NET SDK 10 and micromamba. As root on Debian, it installs the compilers itself.
+# Run it on x64, with the .NET SDK 11 and micromamba. As root on Debian, it installs the compilers itself.
 set -euo pipefail
 machine=${1:-x64}
 out=${2:+$(realpath -m "$2")}
@@ -42,7 +42,7 @@ fi
 
 echo "compiling for linux-$machine; this takes about seven minutes on two cores"
 # The build would reuse a program that was linked against another glibc.
-rm -f "src/Exporter/bin/Release/net10.0/linux-$machine/native/clustermgr-exporter"
+rm -f "src/Exporter/bin/Release/net11.0/linux-$machine/native/clustermgr-exporter"
 dotnet publish src/Exporter -c Release -r "linux-$machine" -o "$out" -p:SysRoot="$sysroot" -v quiet --nologo
 
 needed=$(readelf --version-info "$out/clustermgr-exporter" | grep -oP 'GLIBC_\K[0-9.]+' | sort -V | tail -1)

@@ -148,10 +148,23 @@ install_or_skip() {
   return 77
 }
 
-# Installs the npm packages of each directory, unless they are newer than its lock file.
+# Puts Node.js 26 or later on PATH. Debian's is too old, so it is installed from conda-forge into artifacts.
+install_node() {
+  local prefix=$PWD/artifacts/node
+  PATH=$prefix/bin:$PATH
+  node -e 'process.exitCode = parseInt(process.versions.node) < 26 ? 1 : 0' 2>/dev/null && return
+  if ! command -v micromamba >/dev/null; then
+    echo "these tests need Node.js 26 or later. Put it on PATH, or install micromamba and run again" >&2
+    return 1
+  fi
+  micromamba create -y -q -p "$prefix" -c conda-forge nodejs=26 && hash -r
+}
+
+# Installs Node.js, and the npm packages of each directory, unless they are newer than its lock file.
 #   install_npm_packages DIRECTORY…
 install_npm_packages() {
   local folder
+  install_node || return
   for folder in "$@"; do
     [ "$folder/node_modules/.package-lock.json" -nt "$folder/package-lock.json" ] && continue
     npm ci --prefix "$folder" --ignore-scripts --no-audit --no-fund --loglevel=error && touch "$folder/node_modules/.package-lock.json" || return
@@ -180,6 +193,7 @@ build_native() {
 }
 
 # Builds the newest release that is recorded in Released, and names it in RELEASED, unless that names programs already.
+# It may target an older .NET, so it is built and run with the current one.
 build_last_release() {
   local commit
   [ -z "${RELEASED:-}" ] || return 0
@@ -188,8 +202,9 @@ build_last_release() {
     echo "the last release is not in this clone; fetch it: git fetch --unshallow"
     return 77
   fi
-  mkdir "$logs/released" && git archive "$commit" | tar -x -C "$logs/released" &&
-    "${short_lived[@]}" dotnet build "$logs/released/src/Exporter" -c Release -p:RunAnalyzers=false -v quiet -o "$logs/released/program" &&
+  mkdir "$logs/released" && git archive "$commit" | tar -x -C "$logs/released" --exclude=global.json &&
+    "${short_lived[@]}" dotnet build "$logs/released/src/Exporter" -c Release -p:RunAnalyzers=false -p:RollForward=Major \
+      -v quiet -o "$logs/released/program" &&
     export RELEASED=$logs/released/program/clustermgr-exporter
 }
 
@@ -210,7 +225,7 @@ run_tests() {
   # time. Turning off W^X (write xor execute) speeds up the JIT compiler. Filters see the trait of a single row only if
   # theories are enumerated first. Idle threads do not spin, because other test programs need the cores.
   DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 DOTNET_GCgen0size=0x4000000 DOTNET_EnableWriteXorExecute=0 \
-    "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net10.0/$project.dll" -noColor -preEnumerateTheories -result-xml "$logs/$project.xml" "$@"
+    "${as_in_a_terminal[@]}" dotnet "tests/$project/bin/Release/net11.0/$project.dll" -noColor -preEnumerateTheories -result-xml "$logs/$project.xml" "$@"
 }
 
 # Runs a project that keeps a core busy. By default, .NET delays optimization while tests keep calling new code (about a

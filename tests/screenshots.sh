@@ -8,5 +8,5 @@ cd "$(dirname "$0")/.."
 dotnet build tests/Exporter.EndToEnd -c Release -v quiet
 mkdir -p docs/pictures
 CLUSTERMGR_TEST_PICTURES=$PWD/docs/pictures CLUSTERMGR_TEST_PICTURES_AFTER=${1:-945} \
-  dotnet tests/Exporter.EndToEnd/bin/Release/net10.0/Exporter.EndToEnd.dll -noColor -class '*StatusPagePictureTests'
+  dotnet tests/Exporter.EndToEnd/bin/Release/net11.0/Exporter.EndToEnd.dll -noColor -class '*StatusPagePictureTests'
 ls -l docs/pictures

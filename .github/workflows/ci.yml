@@ -38,6 +38,6 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
-      - if: matrix.tier == 'release'
+      - if: matrix.tier == 'release' || matrix.tier == 'sweeps'
         uses: mamba-org/setup-micromamba@v2
       - run: tests/run-all.sh ${{ matrix.tier }}

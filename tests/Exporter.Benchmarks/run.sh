@@ -62,4 +62,4 @@ esac
 [ "$verb" != versus ] || export CLUSTERMGR_EXPORTER_RULES_PROFILE=compact
 # Raise the descriptor limit: 1,000 clusters need about 10,000 connections, with both ends on this machine.
 ulimit -n "$(ulimit -Hn)"
-exec dotnet tests/Exporter.Benchmarks/bin/Release/net10.0/Exporter.Benchmarks.dll "$@"
+exec dotnet tests/Exporter.Benchmarks/bin/Release/net11.0/Exporter.Benchmarks.dll "$@"

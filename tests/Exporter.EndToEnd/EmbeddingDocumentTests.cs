@@ -21,7 +21,7 @@ public sealed class EmbeddingDocumentTests
             $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <BuildProjectReferences>false</BuildProjectReferences>
               </PropertyGroup>

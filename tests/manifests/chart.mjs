@@ -6,14 +6,13 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { json } from "node:stream/consumers";
 import { after, before, describe, test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { eventually, findFreePorts, startApiServer, startProcess } from "./api-server.mjs";
 import { findSchemaFaults, parse } from "./schemas.mjs";
 
-process.chdir(resolve(dirname(fileURLToPath(import.meta.url)), "../.."));
+process.chdir(resolve(import.meta.dirname, "../.."));
 const exporter = process.env.EXPORTER;
 const chart = "deploy/helm/clustermgr-exporter";
 const work = mkdtempSync(join(tmpdir(), "chart-"));

@@ -1,11 +1,10 @@
 // Checks the kustomizations of deploy/kubernetes: every named file exists, every file is named, and every object fits
 // its published schema. The sidecar's patch is applied to a StatefulSet first.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, dirname, join, relative, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { basename, join, relative, resolve } from "node:path";
 import { findSchemaFaults, parse } from "./schemas.mjs";
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const root = resolve(here, "../../deploy/kubernetes");
 const faults = [];
 const documents = []; // the documents of every file: {where, object}

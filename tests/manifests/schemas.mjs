@@ -2,11 +2,10 @@
 // validators, which check values, and TypeScript types, which reject unknown fields.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { CORE_SCHEMA, loadAll, mergeTag } from "js-yaml";
 
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 
 // Returns the documents of a YAML text. Merge keys (<<) are expanded, as kubectl and Prometheus do.
 export const parse = (yaml) => loadAll(yaml, { schema: CORE_SCHEMA.withTags(mergeTag) }).filter(Boolean);

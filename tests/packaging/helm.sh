@@ -14,7 +14,7 @@ if [ ! -x "$EXPORTER" ]; then
   echo "$EXPORTER is missing; set EXPORTER, or run: deploy/build.sh" >&2
   exit 1
 fi
-install_programs promtool=prometheus amtool=prometheus-alertmanager node=nodejs npm=npm
+install_programs promtool=prometheus amtool=prometheus-alertmanager
 install_npm_packages tests/manifests
 install_kubernetes_tools
 

@@ -15,7 +15,7 @@ export EXPLORE=${EXPLORE:-${1:-0.5}h}
 # for the whole time, so all must start at once.
 play_copy() {
   local copy=tests/Exporter.Scenarios/bin/explored
-  rm -rf "$copy" && cp -r tests/Exporter.Scenarios/bin/Release/net10.0 "$copy" &&
+  rm -rf "$copy" && cp -r tests/Exporter.Scenarios/bin/Release/net11.0 "$copy" &&
     DOTNET_GCgen0size=0x4000000 nice dotnet "$copy/Exporter.Scenarios.dll" -noColor -maxThreads unlimited
 }
 

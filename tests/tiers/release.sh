@@ -38,7 +38,7 @@ performance_gate() {
 }
 
 check "programs that the tests use" install_programs \
-  promtool=prometheus amtool=prometheus-alertmanager chromium=chromium node=nodejs npm=npm curl=curl zsh=zsh fish=fish \
+  promtool=prometheus amtool=prometheus-alertmanager chromium=chromium curl=curl zsh=zsh fish=fish \
   groff=groff-base qemu-aarch64=qemu-user lintian=lintian debootstrap=debootstrap \
   systemd-analyze=systemd wrk=wrk vmalert=victoria-metrics jsonnet=jsonnet jq=jq || finish
 check "npm packages that the tests use" install_npm_packages tests/web tests/manifests tests/dashboards-drawn || finish

@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 
 check "programs that the tests use" install_programs promtool=prometheus amtool=prometheus-alertmanager \
-  chromium=chromium groff=groff-base curl=curl /bin/kill=procps zsh=zsh fish=fish node=nodejs npm=npm \
+  chromium=chromium groff=groff-base curl=curl /bin/kill=procps zsh=zsh fish=fish \
   jsonnet=jsonnet jq=jq || finish
 check "npm packages that the tests use" install_npm_packages tests/web || finish
 check "build" "${short_lived[@]}" dotnet build Exporter.sln -c Release -p:RunAnalyzers=false -v minimal || finish

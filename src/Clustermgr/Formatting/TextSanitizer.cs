@@ -29,7 +29,7 @@ public static class TextSanitizer
                 clean.Append(' ');
             }
             space = false;
-            clean.Append(rune.ToString());
+            clean.Append(rune);
         }
         return clean.ToString();
     }

@@ -2,6 +2,7 @@ using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using DnsClient;
+using DnsResponseCode = DnsClient.DnsResponseCode;
 
 namespace ClustermgrExporter.Discovery;
 

@@ -50,12 +50,13 @@ internal static class RegressionGate
         }
         foreach (var line in broken)
         {
-            await Console.Error.WriteLineAsync(line);
+            await Console.Error.WriteLineAsync(line, ct);
         }
         if (broken.Count > 0)
         {
             await Console.Error.WriteLineAsync(
-                "where that is meant, record it with tests/Exporter.Benchmarks/run.sh check --record, and say why in the commit"
+                "where that is meant, record it with tests/Exporter.Benchmarks/run.sh check --record, and say why in the commit",
+                ct
             );
         }
         return broken.Count == 0;

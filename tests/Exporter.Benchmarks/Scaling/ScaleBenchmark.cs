@@ -120,7 +120,10 @@ internal static class ScaleBenchmark
             names.UnionWith(mine);
             if (!good)
             {
-                await Console.Error.WriteLineAsync($"{url}: {up} members up, {down} down, of {mine.Count} clusters");
+                await Console.Error.WriteLineAsync(
+                    $"{url}: {up} members up, {down} down, of {mine.Count} clusters",
+                    ct
+                );
             }
             return good;
         }

@@ -108,10 +108,7 @@ public sealed partial class RunbookCallTests
     private static IEnumerable<string> Fields(string body) =>
         body == ""
             ? []
-            : JsonDocument
-                .Parse(Placeholder().Replace(body, ":1$1"))
-                .RootElement.EnumerateObject()
-                .Select(field => field.Name);
+            : JsonElement.Parse(Placeholder().Replace(body, ":1$1")).EnumerateObject().Select(field => field.Name);
 
     [GeneratedRegex("-X POST '?http://[A-Z]+(?<path>/[^ '\n]+)'?(?: -H '[^']+' -d '(?<body>[^']+)')?")]
     private static partial Regex Write();

@@ -32,18 +32,18 @@ public sealed class PublishedTypesTests
     /// <summary>Uses the latest minor release of each supported major version of Grafana. Each must know every property
     /// that the dashboards use.</summary>
     [Theory]
-    [InlineData("grafana-schema-10", "node10")]
-    [InlineData("grafana-schema-11", "node10")]
-    [InlineData("grafana-schema-12", "bundler")]
-    [InlineData(Newest, "bundler")]
-    public async Task DashboardsTypeCheckAgainstEachSupportedGrafanaSchema(string package, string resolution)
+    [InlineData("grafana-schema-10", false)]
+    [InlineData("grafana-schema-11", false)]
+    [InlineData("grafana-schema-12", true)]
+    [InlineData(Newest, true)]
+    public async Task DashboardsTypeCheckAgainstEachSupportedGrafanaSchema(string package, bool exportsPanels)
     {
         var (exit, output) = await CheckAsync(
             Dashboard.Names.Select(name =>
                 (name, File.ReadAllText(Dashboard.PathOf(GoldenFile.GetRepositoryRoot(), name)))
             ),
             package,
-            resolution
+            exportsPanels
         );
 
         Assert.True((exit, output) == (0, ""), output);
@@ -69,10 +69,11 @@ public sealed class PublishedTypesTests
 
     /// <summary>Runs tsc with each dashboard declared as a value of Grafana's dashboard type.</summary>
     /// <param name="package">The package to use as @grafana/schema.</param>
+    /// <param name="exportsPanels">Whether the exports of the package's manifest lead to the types of panels.</param>
     private static async Task<(int Exit, string Output)> CheckAsync(
         IEnumerable<(string Name, string Json)> dashboards,
         string package = Newest,
-        string resolution = "bundler"
+        bool exportsPanels = true
     )
     {
         var modules = Path.Combine(WebFolder, "node_modules");
@@ -116,7 +117,9 @@ public sealed class PublishedTypesTests
                 "--module",
                 "esnext",
                 "--moduleResolution",
-                resolution,
+                "bundler",
+                "--resolvePackageJsonExports",
+                exportsPanels ? "true" : "false",
                 .. files,
             ],
             null,

@@ -23,11 +23,15 @@ public sealed class ClusterRegistryTests
         const int clusters = 1_000;
         var clock = new ManualClock();
         var members = new List<ScriptedMembers>();
+        var config = new ExporterConfig
+        {
+            Clusters = [.. Enumerable.Range(0, clusters).Select(i => PollingFixture.Cluster($"c{i}", "a"))],
+        };
         var polled = new PollingFixture(clock: clock, transport: _ =>
         {
             members.Add(new ScriptedMembers(clock));
             return members[^1];
-        }) { Config = new ExporterConfig { Clusters = [.. Enumerable.Range(0, clusters).Select(i => PollingFixture.Cluster($"c{i}", "a"))] } };
+        }) { Config = config };
         polled.Start();
         for (var i = 0; i < 130; i++)
         {

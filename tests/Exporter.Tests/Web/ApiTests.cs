@@ -305,8 +305,7 @@ public sealed class ApiTests
         var text = await site.TextAsync($"{Clusters}/two");
         Assert.DoesNotContain("a:9998\",\"address", text, StringComparison.Ordinal);
         Assert.All(
-            Ids(await site.JsonAsync($"{Events}?cluster=two"))
-                .Zip(Ids(JsonDocument.Parse(text).RootElement.GetProperty("cluster"))),
+            Ids(await site.JsonAsync($"{Events}?cluster=two")).Zip(Ids(JsonElement.Parse(text).GetProperty("cluster"))),
             pair => Assert.Equal(pair.First, pair.Second)
         );
         Assert.DoesNotContain("\"one\"", text, StringComparison.Ordinal);
@@ -321,7 +320,7 @@ public sealed class ApiTests
         ]);
         var list = await site.TextAsync(Clusters);
         Assert.InRange(list.Length, 100_000, 2_100_000);
-        Assert.Equal(1000, Names(JsonDocument.Parse(list).RootElement).Length);
+        Assert.Equal(1000, Names(JsonElement.Parse(list)).Length);
     }
 
     private static string[] Names(JsonElement list) =>

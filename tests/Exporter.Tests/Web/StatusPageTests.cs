@@ -380,6 +380,15 @@ public sealed partial class StatusPageTests
     public async Task ListIsSortedWorstFirstAndCanBeFilteredToClustersWithAlerts()
     {
         var clock = new ManualClock();
+        var config = new ExporterConfig
+        {
+            Clusters =
+            [
+                PollingFixture.Cluster("good", "abc"),
+                PollingFixture.Cluster("bad", "abc"),
+                PollingFixture.Cluster("worst", "abc"),
+            ],
+        };
         var polled = new PollingFixture(clock: clock, transport: cluster => new ScriptedMembers(clock)
         {
             Instead = (member, path, _) =>
@@ -393,7 +402,7 @@ public sealed partial class StatusPageTests
                             _ => null,
                         }
                     ),
-        }) { Config = new ExporterConfig { Clusters = [PollingFixture.Cluster("good", "abc"), PollingFixture.Cluster("bad", "abc"), PollingFixture.Cluster("worst", "abc")] } };
+        }) { Config = config };
         await using var site = await StatusSite.StartAsync(polled);
         Assert.Equal(["worst", "bad", "good"], Rows(await site.TextAsync("/")));
         var page = await site.TextAsync("/?findings=1");

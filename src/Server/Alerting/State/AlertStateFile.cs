@@ -24,7 +24,8 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
     /// <summary>Completes when the latest write has succeeded or failed.</summary>
     public Task Written { get; private set; } = Task.CompletedTask;
 
-    public async ValueTask DisposeAsync() => await Task.WhenAny(Written, Task.Delay(FinalWriteTimeout));
+    public async ValueTask DisposeAsync() =>
+        await Written.WaitAsync(FinalWriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Saves the state in the background if it has changed or a periodic save is due. The save is skipped
     /// while a write is in progress, so that a slow or full disk never delays alerts.</summary>

@@ -94,7 +94,7 @@ internal sealed class RecordedMembers(Recording recording, DateTimeOffset start,
 
     private static string Live(string name, string list)
     {
-        var nodes = JsonDocument.Parse(list).RootElement.GetProperty("nodes");
+        var nodes = JsonElement.Parse(list).GetProperty("nodes");
         var rows =
             nodes.ValueKind == JsonValueKind.Array
                 ? nodes.EnumerateArray().Where(row => row.GetProperty("name").GetString() == name)
@@ -109,7 +109,7 @@ internal sealed class RecordedMembers(Recording recording, DateTimeOffset start,
         {
             return """{"disks":null,"marker":8}""";
         }
-        var root = JsonDocument.Parse(body).RootElement;
+        var root = JsonElement.Parse(body);
         var rows = root.GetProperty("disks") is { ValueKind: JsonValueKind.Array } disks
             ? disks
                 .EnumerateArray()

@@ -194,7 +194,13 @@ public sealed class CompletionTests : IDisposable
         );
         var file = _folder.Write("ask.ps1", $"{script}\n{string.Join('\n', ask)}\n");
 
-        var (exit, output) = await ExternalTool.RunAsync("dotnet", ["pwsh", "-NoProfile", "-File", file], null, Ct);
+        // PowerShell 7.6 is built for .NET 10, and its launcher ignores rollForward in the tool manifest.
+        var (exit, output) = await ExternalTool.RunAsync(
+            "env",
+            ["DOTNET_ROLL_FORWARD=Major", "dotnet", "pwsh", "-NoProfile", "-File", file],
+            null,
+            Ct
+        );
 
         Assert.True(exit == 0, output);
         Assert.Equal(["--scenario=leader-lost", "disable", "enable", "list"], Sorted(output));
