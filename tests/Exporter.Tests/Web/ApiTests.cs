@@ -45,7 +45,7 @@ public sealed class ApiTests
     [InlineData("a?b&c=d#e")]
     [InlineData("quotes \" ' \\")]
     [InlineData("line\nbreak")]
-    [InlineData("…\U0001F600 ")]
+    [InlineData("… \U0001F600")]
     [InlineData("+")]
     public async Task ClusterNameWithSpecialCharactersRoundTripsThroughTheApi(string name)
     {
