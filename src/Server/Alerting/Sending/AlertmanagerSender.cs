@@ -222,6 +222,10 @@ internal sealed class AlertmanagerSender(
         {
             recipient.IsSending = false;
         }
+        lock (_gate)
+        {
+            SendToIdle(); // an evaluation may have found this address busy
+        }
     }
 
     /// <summary>Posts the next batch. Returns false if none is due, or if it must be repeated later.</summary>
@@ -234,11 +238,12 @@ internal sealed class AlertmanagerSender(
             due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
             // Empty requests between the resends could send each of those to the same backend of a load balancer.
             var isTested = recipient.IsAccepting && _firing.Now - recipient.SentAt <= DeliveredAlerts.ResendSeconds;
-            if (due.Count == 0 && (isTested || !recipient.IsDue))
+            var needsTest = recipient.IsDue && !isTested;
+            (now, recipient.IsDue) = (_firing.Now, false);
+            if (due.Count == 0 && !needsTest)
             {
                 return false;
             }
-            (now, recipient.IsDue) = (_firing.Now, false);
         }
         // The first request to an address is empty, and only reads its clock.
         var nowThere = recipient.Date + time.GetElapsedTime(recipient.DateReadAt);

@@ -207,6 +207,43 @@ public sealed class AlertmanagerSenderTests
         Assert.Contains("new", _bodies.Last(), StringComparison.Ordinal);
     }
 
+    /// <summary>A new page must not wait for another evaluation, and a failing Alertmanager must not be
+    /// flooded.</summary>
+    [Theory]
+    [InlineData(200, "ok"), InlineData(500, "http_error")]
+    public async Task EvaluationDuringAFailingRequestIsSentOnceWhenThatRequestEnds(int status, string outcome)
+    {
+        var hangUp = new TaskCompletionSource();
+        await using var server = new RawServer(async connection =>
+        {
+            while (await connection.RequestAsync() is { } head)
+            {
+                await connection.BodyAsync(head);
+                if (!hangUp.Task.IsCompleted)
+                {
+                    _bodies.Enqueue("unanswered");
+                    await hangUp.Task.WaitAsync(Ct);
+                    return;
+                }
+                await connection.SendAsync(RawServer.Response(status, ""));
+            }
+        });
+        var lookups = 0;
+        await using var sender = CreateSender(server.Port, () =>
+            // A successful lookup would start the request too.
+            lookups++ == 0
+                ? [IPAddress.Loopback]
+                : throw new SocketException((int)SocketError.HostNotFound));
+        Evaluate(sender);
+        await Wait.UntilAsync(() => !_bodies.IsEmpty);
+
+        Evaluate(sender, Message("a"));
+        hangUp.SetResult();
+        await sender.WaitUntilIdleAsync(Ct);
+
+        Assert.Equal((2, 1), (server.Connections, Counts.GetValueOrDefault(outcome)));
+    }
+
     [Fact]
     public async Task HungAlertmanagerDoesNotDelayAnotherAlertmanager()
     {
