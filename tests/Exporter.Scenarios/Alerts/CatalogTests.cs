@@ -38,15 +38,10 @@ public sealed partial class CatalogTests
             from trigger in PageTrigger.All
             orderby trigger.Delay
             select $"| `{trigger.Key}` | {DurationText.Format(trigger.Delay)} | {trigger.Why} |\n";
+        var text = AlertFiles.Text(Manual);
+        var table = Assert.Single(Regex.Matches(text, @"(?<=\| key \| default \| why \|\n.*\n)(\|.*\n)+"));
 
-        GoldenFile.AssertMatches(
-            Manual,
-            DocumentBlock.In(
-                AlertFiles.Text(Manual),
-                "delays",
-                $"\n| key | default | why |\n|---|---|---|\n{string.Concat(rows)}\n"
-            )
-        );
+        GoldenFile.AssertMatches(Manual, text.Replace(table.Value, string.Concat(rows), StringComparison.Ordinal));
     }
 
     [Fact]

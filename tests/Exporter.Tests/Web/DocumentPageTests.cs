@@ -55,6 +55,7 @@ public sealed class DocumentPageTests
         foreach (var (file, page) in pages)
         {
             var main = page[page.IndexOf("<main", StringComparison.Ordinal)..];
+            Assert.DoesNotMatch(@"&lt;!--|\|---\|", main); // a comment or a table that is shown as text
             var dead = Regex
                 .Matches(main, "<a href=\"([^\"]*)\"")
                 .Select(link => Regex.Replace(link.Groups[1].Value, @"\?.*", ""))

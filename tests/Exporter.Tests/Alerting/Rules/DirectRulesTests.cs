@@ -8,8 +8,8 @@ public sealed class BuiltInRulesTests
     public void ExporterSendsEveryAlertExceptThoseDocumentedAsNotSent()
     {
         var text = File.ReadAllText(Path.Combine(GoldenFile.GetRepositoryRoot(), "docs/alerting-reference.md"));
-        var block = text[text.IndexOf("<!-- begin: not sent -->", StringComparison.Ordinal)..];
-        block = block[..block.IndexOf("<!-- end -->", StringComparison.Ordinal)];
+        var block = text[text.IndexOf("Only Prometheus can send these alerts:", StringComparison.Ordinal)..];
+        block = block[..block.IndexOf("\n## ", StringComparison.Ordinal)];
         var named = Regex
             .Matches(block, @"^\| (Clustermgr\w+) \|", RegexOptions.Multiline)
             .Select(row => row.Groups[1].Value);
