@@ -95,8 +95,10 @@ internal sealed record SetupFiles(
             ]
             :
             [
-                $"Start the exporter:\nclustermgr-exporter --config.file={Locate("exporter.yaml")} "
-                    + $"--storage.path={Locate(Data)}",
+                Path.GetFullPath(ConfigPath) == SourceFlags.DefaultFile
+                    ? "Start the service:\nsystemctl start clustermgr-exporter"
+                    : $"Start the exporter:\nclustermgr-exporter --config.file={Locate("exporter.yaml")} "
+                        + $"--storage.path={Locate(Data)}",
                 $"Add {Locate("scrape-job.yaml")} to prometheus.yml, copy the rules next to it, and reload:\n"
                     + $"cp {Locate(RulesFile)} /etc/prometheus/ && systemctl reload prometheus",
                 $"Check the setup, and send the test page that it offers:\nclustermgr-exporter doctor --config.file={Locate("exporter.yaml")} "

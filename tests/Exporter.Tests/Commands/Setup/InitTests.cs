@@ -1,3 +1,5 @@
+using ClustermgrExporter.Commands.Setup;
+
 namespace ClustermgrExporter.Tests.Commands.Setup;
 
 public sealed class InitTests : IDisposable
@@ -57,6 +59,21 @@ public sealed class InitTests : IDisposable
 
         Assert.Equal([file], Directory.GetFileSystemEntries(_folder.Path));
         Assert.Equal("mine", File.ReadAllText(file));
+    }
+
+    /// <summary>An exporter that is started by hand takes the port of the service, and exits with its shell.</summary>
+    [Theory]
+    [InlineData("/etc/clustermgr-exporter", "systemctl start clustermgr-exporter")]
+    [InlineData("/etc/clustermgr-exporter/", "systemctl start clustermgr-exporter")]
+    [InlineData("mine", "clustermgr-exporter --config.file=mine/exporter.yaml --storage.path=mine/data")]
+    public void FirstStepStartsTheServiceIfTheServiceReadsTheFile(string directory, string command)
+    {
+        var file = _folder.Write("exporter.yaml", "clusters: [{ name: prod, members: [http://10.0.0.1:9998] }]");
+        var cluster = ConfigLoader.Load(file, new Dictionary<string, string>()).Config!.Clusters[0];
+
+        var steps = new SetupFiles(directory, cluster, [], [], IsForHelm: false).DescribeNextSteps();
+
+        Assert.Equal(command, steps.Split('\n')[1].Trim());
     }
 
     [Fact]
