@@ -51,7 +51,7 @@ clusters:
 #    shard_repair: enabled
 #    volume_inspect: enabled
 #    data_inspect: enabled              # from v3.4.0
-#    shard_disk_repair: enabled         # master only
+#    shard_disk_repair: enabled         # from v3.6.0 on
 #    shard_node_blob_delete: enabled    # master only
 #    shard_node_slice_repair: enabled   # master only
 

@@ -614,4 +614,4 @@ groups:
       runbook_url: *runbook
       dashboard_url: *exporter_page
       summary: '{{ $labels.member }} of {{ $labels.cluster }} answers in an unknown format'
-      description: '{{ $value }} {{ $labels.kind }} in the answers of {{ $labels.member }} to {{ $labels.endpoint }}; the log of the exporter names the first.'
+      description: 'The answers of {{ $labels.member }} to /{{ $labels.endpoint }} {{ if eq $labels.kind "missing_field" }}lack required{{ else }}have unknown{{ end }} fields{{ with printf "last_over_time(clustermgr_schema_findings_info{member=%q,kind=%q}[1m])" $labels.member $labels.kind | query }}: {{ . | first | label "text" }}{{ end }}.'

@@ -46,9 +46,10 @@ internal sealed class AccessClient(
     public Task<Answer<StoredBlob>> AllocateAsync(byte[] data, ulong cluster, int mode, CancellationToken ct) =>
         AllocateAsync(data, data.Length, cluster, mode, ct);
 
-    /// <summary>Returns the code mode that clients get for a size, or null on failure. No data is written.</summary>
-    public async Task<CodeMode?> GetCodeModeAsync(long size, CancellationToken ct) =>
-        (await AllocateAsync([], size, 0, 0, ct)).Value is { } place ? CodeMode.Find(place.CodeMode) : null;
+    /// <summary>Returns the number of the code mode that clients get for a size, or null on failure. No data is
+    /// written.</summary>
+    public async Task<int?> GetCodeModeAsync(long size, CancellationToken ct) =>
+        (await AllocateAsync([], size, 0, 0, ct)).Value?.CodeMode;
 
     private Task<Answer<StoredBlob>> AllocateAsync(
         byte[] data,

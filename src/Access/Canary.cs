@@ -162,7 +162,8 @@ public sealed class Canary(
         else if (
             write.Answer.Outcome == Outcome.HttpError
             && state.Snapshot.CodeModes.Enabled.FirstOrDefault(policy => policy.Mode == mode) is { } policy
-            && await _client.GetCodeModeAsync(Math.Max(1, policy.MinSize), ct) is { } chosen
+            && await _client.GetCodeModeAsync(Math.Max(1, policy.MinSize), ct) is { } number
+            && state.Snapshot.CodeModes.FindMode(number) is { } chosen
             && chosen != mode
         )
         {

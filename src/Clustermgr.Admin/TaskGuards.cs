@@ -1,5 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Formatting;
+using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Admin;
@@ -59,7 +60,8 @@ public static class TaskGuards
         key switch
         {
             "data_inspect" => "from v3.4.0 on",
-            _ when TaskSwitches.OfMasterOnly.Contains(key) => "by master only",
+            TaskReading.ShardDiskRepair => "from v3.6.0 on",
+            "shard_node_blob_delete" or "shard_node_slice_repair" => "by master only",
             _ => "",
         };
 }

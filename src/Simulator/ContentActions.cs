@@ -34,11 +34,40 @@ public static class ContentActions
         {
             var disk = cluster.State.Inventory.Find(id);
             disk.Device.SetFault(fault, cluster.State.Now);
+            disk.IsHeldBack = false;
             if (disk is { Device.Fault: DiskFault.Failing, Status: SimulatedDiskStatus.Normal, Dropping: false })
             {
-                cluster.SetDisk(id, SimulatedDiskStatus.Broken);
+                cluster.ReportFailure(disk);
             }
         });
+
+    /// <summary>While three other hosts have broken or repairing disks, a blobnode of master holds the disk back, and
+    /// looks again later.</summary>
+    private static void ReportFailure(this SimulatedCluster cluster, Disk disk)
+    {
+        var hosts = cluster
+            .State.Inventory.Disks.Where(other =>
+                other.Status is SimulatedDiskStatus.Broken or SimulatedDiskStatus.Repairing
+            )
+            .Select(other => other.Host)
+            .ToHashSet();
+        disk.IsHeldBack =
+            cluster.Options.Has(Difference.HeldBackDisks) && hosts.Count >= 3 && !hosts.Contains(disk.Host);
+        if (!disk.IsHeldBack)
+        {
+            cluster.SetDisk(disk.Id, SimulatedDiskStatus.Broken);
+            return;
+        }
+
+        cluster.SetDiskReadonly(disk.Id, value: true);
+        cluster.Schedule(cluster.Age + TimeSpan.FromMinutes(1), _ => cluster.Update(() =>
+            {
+                if (disk.IsHeldBack)
+                {
+                    cluster.ReportFailure(disk);
+                }
+            }));
+    }
 
     public static bool SetDiskReadonly(this SimulatedCluster cluster, uint disk, bool value) =>
         cluster.Commit(disk, d => d.Readonly = value);
@@ -102,7 +131,7 @@ public static class ContentActions
 
                 state
                     .Inventory.Disks.FindAll(disk => disk.Host.Url == service.Host)
-                    .ForEach(disk => disk.Device.Restart());
+                    .ForEach(disk => disk.Device.Restart(state.Options));
                 state.Heartbeats.Begin(service.Host);
                 state.Work.Restart(service.Host);
             });

@@ -124,7 +124,11 @@ public static class ProcessActions
                 ["cluster_id"] = state.Options.ClusterId,
                 ["host"] = blobnode.Host,
                 ["path"] = disk.Path,
-                ["status"] = (int)(disk.Device.Fault == DiskFault.Failing ? SimulatedDiskStatus.Broken : disk.Status),
+                ["status"] = (int)(
+                    disk is { Device.Fault: DiskFault.Failing, IsHeldBack: false }
+                        ? SimulatedDiskStatus.Broken
+                        : disk.Status
+                ),
                 ["disk_id"] = disk.Id,
             });
         var refused = state
@@ -148,12 +152,19 @@ public static class ProcessActions
     internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
     {
         var text = new StringBuilder(state.Access.Traffic.ListShardMetrics(blobnode, state.GetMountedDisks(blobnode)));
-        foreach (var disk in state.Options.Version >= ServerVersion.V350 ? state.GetMountedDisks(blobnode) : [])
+        foreach (var disk in state.Options.Has(Difference.DiskMetrics) ? state.GetMountedDisks(blobnode) : [])
         {
             var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";
             disk.Device.WriteMetrics(text, labels, blobnode.Host, state.Now);
             var volumes = state.Volumes.All.Where(volume => volume.Units.Contains(disk)).Select(volume => volume.Id);
-            disk.Device.Inspection.WriteMetrics(text, labels, state.Options.Version, volumes);
+            disk.Device.Inspection.WriteMetrics(text, labels, state.Options, volumes);
+        }
+
+        if (state.Options.Has(Difference.HeldBackDisks))
+        {
+            var held = state.GetMountedDisks(blobnode).Count(disk => disk.IsHeldBack);
+            var labels = $"cluster_id=\"{state.Options.ClusterId}\",host=\"{blobnode.Host}\"";
+            text.Append(CultureInfo.InvariantCulture, $"blobstore_blobnode_pending_broken_disk{{{labels}}} {held}\n");
         }
         return new(200, "text/plain", Encoding.UTF8.GetBytes(text.ToString()));
     }
@@ -166,6 +177,14 @@ public static class ProcessActions
             .Select(disk => KeyValuePair.Create($"{disk.Id}", (JsonNode?)disk.Device.Inspection.ProgressPercent));
         return SimulatedAnswer.Json(new JsonObject { ["open"] = true, ["progress"] = new JsonObject(progress) });
     }
+
+    /// <summary>Builds the response to GET /inspect/stat/diskid/N.</summary>
+    internal static SimulatedAnswer CountBadShards(this SimulationState state, SimulatedService blobnode, string id) =>
+        state.GetMountedDisks(blobnode).FirstOrDefault(disk => $"{disk.Id}" == id) is { } found
+            ? SimulatedAnswer.Json(
+                new JsonObject { [id] = new JsonObject { ["bad_shards"] = found.Device.Inspection.Damaged } }
+            )
+            : SimulatedAnswer.Error(611, "no such disk");
 
     private static bool IsSame(SimulatedService service, SimulatedService other) =>
         (service.Name, service.Host) == (other.Name, other.Host);

@@ -121,7 +121,13 @@ public static class ServiceActions
                 && shard >= Inspection.FirstDeleted
                     ? SimulatedAnswer.Error(651, "bid not found")
                     : SimulatedAnswer.Json(200, "{}"),
-                "/inspect/stat" when state.Options.Version >= ServerVersion.Master => state.ListInspections(service),
+                "/inspect/stat" when state.Options.Has(Difference.InspectionProgress) => state.ListInspections(service),
+                var path
+                    when path.StartsWith("/inspect/stat/diskid/", StringComparison.Ordinal)
+                        && state.Options.Has(Difference.StoredBadShards) => state.CountBadShards(
+                    service,
+                    path.Split('/')[^1]
+                ),
                 "/metrics" when service.Fault == ProcessFault.NoMetrics => SimulatedAnswer.Empty(500),
                 "/metrics" when service.Fault == ProcessFault.SignIn => new(200, "text/plain", "Sign in\n"u8.ToArray()),
                 "/metrics" => state.ListMetrics(service),

@@ -31,9 +31,7 @@ internal sealed class SimulationState
         Volumes = new VolumeSet(options, Inventory, CreateRandom(VolumeStream));
         Services = [.. options.Services ?? CreateServices()];
         Heartbeats = new Heartbeats(this);
-        Switches = (
-            options.Switches ?? GetSwitchKeys(options.Version).ToDictionary(key => key, _ => "true")
-        ).ToDictionary();
+        Switches = (options.Switches ?? GetSwitchKeys(options).ToDictionary(key => key, _ => "true")).ToDictionary();
         for (var i = 1; i <= options.Members; i++)
         {
             var http = options.MemberHosts is { } hosts ? hosts[i - 1] : $"10.0.0.{i}:9998";
@@ -100,7 +98,7 @@ internal sealed class SimulationState
 
     /// <summary>Since June 2026, a key of the cluster overrides the members' files once it is set.</summary>
     public bool IsReadOnly(Member member) =>
-        Options.Version >= ServerVersion.Master2026 && Switches.TryGetValue(ReadOnlyKey, out var value)
+        Options.Has(Difference.ReadOnlyKey) && Switches.TryGetValue(ReadOnlyKey, out var value)
             ? value == "true"
             : member.ReadOnly;
 
@@ -132,8 +130,9 @@ internal sealed class SimulationState
         member.Space = new JsonObject
         {
             ["space_stat"] = SpaceStat.Create(this, member, false, disk => Heartbeats.IsExpired(disk, member), error),
-            ["shard_node_space_stat"] =
-                Options.Version >= ServerVersion.Master ? SpaceStat.Create(this, member, true, _ => false, 0) : null,
+            ["shard_node_space_stat"] = Options.Has(Difference.Shardnodes)
+                ? SpaceStat.Create(this, member, true, _ => false, 0)
+                : null,
         }.OmitNulls();
     }
 
@@ -216,7 +215,7 @@ internal sealed class SimulationState
     }
 
     /// <summary>Returns the task switches that exist in a clustermgr version.</summary>
-    private static IEnumerable<string> GetSwitchKeys(ServerVersion version) =>
+    private static IEnumerable<string> GetSwitchKeys(SimulatorOptions options) =>
         [
             "disk_repair",
             "balance",
@@ -224,10 +223,9 @@ internal sealed class SimulationState
             "blob_delete",
             "shard_repair",
             "volume_inspect",
-            .. version >= ServerVersion.V350 ? ["data_inspect"] : Array.Empty<string>(),
-            .. version >= ServerVersion.Master
-                ? ["shard_disk_repair", "shard_node_blob_delete"]
-                : Array.Empty<string>(),
+            .. options.Has(Difference.DiskMetrics) ? ["data_inspect"] : Array.Empty<string>(),
+            .. options.Has(Difference.Shardnodes) ? ["shard_disk_repair"] : Array.Empty<string>(),
+            .. options.Has(Difference.ShardnodeDeletions) ? ["shard_node_blob_delete"] : Array.Empty<string>(),
         ];
 
     /// <summary>Creates the default service instances for the configured IDCs and hosts.</summary>
@@ -250,7 +248,7 @@ internal sealed class SimulationState
         {
             yield return new SimulatedService("BLOBNODE", host.Url, host.Idc);
             // Only on CubeFS master are workers separate services; in releases they run inside the blobnodes.
-            if (Options.Version >= ServerVersion.Master)
+            if (Options.Has(Difference.Workers))
             {
                 yield return new SimulatedService("WORKER", host.Url.Replace(":8889", ":9910"), host.Idc);
             }

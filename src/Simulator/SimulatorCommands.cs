@@ -38,7 +38,11 @@ public static class SimulatorCommands
             "io ID FAULT                   failing, hung, slow, corrupt, damaged, stuck, busy, idle or none",
             ChangeDevice
         ),
-        ("inspect ID RESULT...          bad COUNT [VOLUME], deleted COUNT, or reset (a new round begins)", Inspect),
+        (
+            "inspect ID RESULT...          bad COUNT [VOLUME], deleted COUNT, tracked COUNT (by reads or in-place "
+                + "repairs), or reset (a new round begins)",
+            Inspect
+        ),
         ("volume UNITS STATUS           the same for disks with units of one volume", ChangeVolume),
         ("host N|IDC on|off             the Nth blobnode, or all of an IDC", Host),
         (
@@ -56,8 +60,8 @@ public static class SimulatorCommands
         ("switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
         ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
         (
-            "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, gated, "
-                + "stale, balanced, careless, erratic, noapi, filtered, foreign or punishing",
+            "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, hungkafka, "
+                + "gated, stale, balanced, careless, erratic, noapi, filtered, foreign or punishing",
             Access
         ),
         (
@@ -281,6 +285,7 @@ public static class SimulatorCommands
             ["bad", _] => inspection => inspection.Finish(Count()),
             ["bad", _, var volume] => inspection =>
                 inspection.Finish(Count(), uint.Parse(volume, CultureInfo.InvariantCulture)),
+            ["tracked", _] => inspection => inspection.Track(Count()),
             ["deleted", _] => inspection => inspection.Deleted = Count(),
             ["reset"] => inspection => inspection.Reset(),
             _ => throw new FormatException(),

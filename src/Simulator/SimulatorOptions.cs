@@ -1,31 +1,16 @@
 namespace ClustermgrSimulator;
 
-/// <summary>The simulated clustermgr version. Versions differ in the names and presence of JSON fields.</summary>
-public enum ServerVersion
-{
-    V32,
-    V33,
-
-    /// <summary>v3.5.0, which cubefs-helm installs.</summary>
-    V350,
-
-    /// <summary>v3.5.1 to v3.5.3.</summary>
-    V35,
-
-    /// <summary>The master branch of December 2025.</summary>
-    Master,
-
-    /// <summary>The master branch of June 2026.</summary>
-    Master2026,
-}
-
 /// <summary>The initial state of a simulated cluster. The defaults describe a small production cluster.</summary>
 public sealed record SimulatorOptions
 {
     /// <summary>The random seed. The same seed gives the same responses.</summary>
     public ulong Seed { get; init; } = 1;
 
-    public ServerVersion Version { get; init; } = ServerVersion.Master;
+    public ServerVersion Version { get; init; } = ServerVersion.Master2025;
+
+    /// <summary>Whether the site defines its code mode itself, with the layout of the built-in one. Only master has
+    /// such modes.</summary>
+    public bool HasOwnCodeMode { get; init; }
 
     public uint ClusterId { get; init; } = 1;
 
@@ -58,8 +43,8 @@ public sealed record SimulatorOptions
     /// <summary>The initial used fraction of each disk, from 0 to 1.</summary>
     public double Fill { get; init; } = 0.34;
 
-    /// <summary>The number of shardnodes in each IDC, with one disk each. Shardnodes exist only on CubeFS
-    /// master.</summary>
+    /// <summary>The number of shardnodes in each IDC, with one disk each. Shardnodes exist from v3.6.0
+    /// on.</summary>
     public int ShardnodesPerIdc { get; init; }
 
     public int Volumes { get; init; } = 100;
@@ -68,7 +53,12 @@ public sealed record SimulatorOptions
     public int DataUnits { get; init; } = 6;
 
     /// <summary>CubeFS's number for that code mode.</summary>
-    internal int CodeMode => DataUnits == 3 ? 11 : 2;
+    internal int CodeMode =>
+        HasOwnCodeMode ? 240
+        : DataUnits == 3 ? 11
+        : 2;
+
+    internal bool Has(Difference difference) => Version >= difference.First && Version <= difference.Last;
 
     /// <summary>The initial task switches; null to set all switches of the version to "true".</summary>
     public IReadOnlyDictionary<string, string>? Switches { get; init; }

@@ -35,7 +35,7 @@ public sealed partial class RunbookStepsTests
             new SimulatorOptions
             {
                 Version = command.Contains("/cluster/set", StringComparison.Ordinal)
-                    ? ServerVersion.Master2026
+                    ? ServerVersion.MasterJune2026
                     : new SimulatorOptions().Version,
                 FirstLeader = 1,
                 SchedulersRun = true,

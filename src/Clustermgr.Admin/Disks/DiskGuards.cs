@@ -21,8 +21,14 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
     private DiskReading First => _targets[0].Disk;
 
-    /// <summary>Whether all target disks are failed or hung, so that marking them broken costs no redundancy.</summary>
-    private bool AreTargetsDead => _targets.All(disk => disk.Measured.Health is DiskHealth.Failed or DiskHealth.Hung);
+    /// <summary>Whether all target disks are failed or hung, so that marking them broken costs no redundancy. A
+    /// disk that is held back can still serve reads.</summary>
+    private bool AreTargetsDead =>
+        !IsAnyHeldBack && _targets.All(disk => disk.Measured.Health is DiskHealth.Failed or DiskHealth.Hung);
+
+    private bool IsAnyHeldBack =>
+        _order.IsOfShardnode is not true
+        && _targets.Any(target => survey.Analysis.Storage.Health.MayBeHeldBack(target.Disk.Id));
 
     private string Subject => _order.Disk is { } disk ? $"{disk}" : $"--host={ShellText.Quote(_order.Host)}";
 
@@ -61,7 +67,11 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     {
         string?[] forcible =
         [
-            _order.Change == DiskChange.Broken && !AreTargetsDead ? FindSignOfLife() : null,
+            _order.MovesUnits && IsAnyHeldBack
+                ? $"{First.Host} holds back its failing disks on purpose: let the other repairs finish, and it "
+                    + "marks them broken itself"
+                : null,
+            _order.Change == DiskChange.Broken && !AreTargetsDead && !IsAnyHeldBack ? FindSignOfLife() : null,
             _order.Change == DiskChange.Drop && AreTargetsDead
                 ? $"a drop would have to read a disk that does not work; run {call($"disk broken {Subject}")}"
                 : null,

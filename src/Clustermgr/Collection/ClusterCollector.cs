@@ -41,7 +41,7 @@ public sealed class ClusterCollector(
     public ProbeCollector? Probes { get; init; }
 
     /// <summary>Null if reading of disk I/O counters is disabled.</summary>
-    public DiskIoCollector? DiskIo { get; init; }
+    public DiskIoCollector? DiskIo { get; internal set; }
 
     /// <summary>Null if the cluster has no access service to read.</summary>
     public AccessCollector? Access { get; init; }

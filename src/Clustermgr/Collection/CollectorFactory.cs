@@ -71,7 +71,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         var clients = cluster.Members.Select(member => CreateClient(member, cluster, config, transport));
         var probeClient = new ProbeClient(transport, cluster, config.Timeout, time);
         ProbeCollector? probes = config.Probes ? new(cluster, config, probeClient, _probeBudget, state, Clock) : null;
-        return new ClusterCollector([.. clients], state, Clock, requestObserver)
+        var collector = new ClusterCollector([.. clients], state, Clock, requestObserver)
         {
             Schedulers =
                 config.SchedulerInterval > TimeSpan.Zero
@@ -91,8 +91,11 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
                         state,
                         Clock
                     ),
-            DiskIo = config.MeasuresDisks ? new(config, probeClient, _probeBudget, state, Clock) : null,
         };
+        collector.DiskIo = config.MeasuresDisks
+            ? new(config, probeClient, _probeBudget, state, Clock, collector.DiskQueries)
+            : null;
+        return collector;
 
         SchedulerClient Connect(Uri host) =>
             new(transport, new(host, cluster.SchedulerSecret?.Reveal(), config.Timeout, config.MaxBodyBytes), time);

@@ -12,7 +12,8 @@ public sealed class DiskIoCollector(
     ProbeClient client,
     ProbeBudget budget,
     ClusterState state,
-    SteadyClock clock
+    SteadyClock clock,
+    DiskQueries disks
 )
 {
     /// <summary>Each response in flight takes about 100 KB for decompression and parsing.</summary>
@@ -120,6 +121,10 @@ public sealed class DiskIoCollector(
         var records = Records;
         foreach (var (host, (counters, failure, at)) in hosts.Zip(samples))
         {
+            if (counters is not null)
+            {
+                records = await UpdateHeldBackAsync(records, host, counters, ct);
+            }
             var failures = counters is null ? _attempts.GetValueOrDefault(host).Failures + 1 : 0;
             _attempts[host] = (at, failures);
             records =
@@ -147,8 +152,15 @@ public sealed class DiskIoCollector(
         var isRetry = _attempts.GetValueOrDefault(host).Failures == 1;
         var (counters, failure) = await client.ReadDiskCountersAsync(new(host), state.Snapshot.ClusterId, isRetry, ct);
         var at = clock.Now;
+        foreach (var (id, disk) in counters?.Disks.Where(disk => disk.Value.NamedShards.Count == 0) ?? [])
+        {
+            if (disk.BadShards > 0 || WasDamaged(id))
+            {
+                disk.StoredBadShards = await client.CountBadShardsAsync(new(host), id, ct);
+            }
+        }
         if (
-            counters?.Disks.Any(disk => disk.Value.BadShards == 0 && Records.Find(host, disk.Key)?.Damage is not null)
+            counters?.Disks.Any(disk => disk.Value is { BadShards: 0, StoredBadShards: null } && WasDamaged(disk.Key))
             is true
         )
         {
@@ -162,9 +174,38 @@ public sealed class DiskIoCollector(
             await SubtractDeletedAsync(new(host), id, disk, ct);
         }
         return (counters, failure, at);
+
+        bool WasDamaged(ulong disk) => Records.Find(host, disk)?.Damage is not null;
     }
 
-    /// <summary>Up to v3.5.3, a shard that is deleted while the inspection reads it appears with a wrong checksum. So
+    /// <summary>Lists the host's disks anew: the last regular list can be older than their read-only flags.</summary>
+    private async Task<DiskIoRecords> UpdateHeldBackAsync(
+        DiskIoRecords records,
+        string host,
+        BlobnodeCounters counters,
+        CancellationToken ct
+    )
+    {
+        var (known, count) = (records.HeldBack.GetValueOrDefault(host), counters.HeldBackDisks);
+        if (count == 0)
+        {
+            // A response without the start of a process is not a blobnode's, and clears nothing.
+            return known is null || counters.StartedAt == 0
+                ? records
+                : records with
+                {
+                    HeldBack = records.HeldBack.Remove(host),
+                };
+        }
+        var held =
+            await disks.ListInUseAsync(host, ct) is { } listed
+                ? HeldBackDisks.Create(host, count, [.. listed.Select(row => row.Disk)])
+            : known?.Count == count ? known
+            : new(host, count, []);
+        return records with { HeldBack = records.HeldBack.SetItem(host, held) };
+    }
+
+    /// <summary>Up to v3.6.0, a shard that is deleted while the inspection reads it appears with a wrong checksum. So
     /// each shard is looked up once, and counts only when it is known to exist. Such races are too rare to explain more
     /// shards than are named.</summary>
     private async Task SubtractDeletedAsync(Uri host, ulong id, DiskCounters disk, CancellationToken ct)

@@ -49,10 +49,15 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
         var listed = exact.SelectMany(idc => idc).ToHashSet();
         var isRead = await UpdateListsAsync(listed, ct);
         var lost = lists
-            .SelectMany(list => list.Value.Where(unit => map.IsLost(list.Key, unit.Volume)))
+            .GroupBy(
+                list => disks.GetValueOrDefault(list.Key)?.OneOf,
+                list => list.Value.Where(unit => map.IsLost(list.Key, unit.Volume))
+            )
+            .SelectMany(same => TakeWorst(same.SelectMany(units => units), same.Key?.Count))
             .AggregateBy(unit => unit.Volume, default(UnitSet), (units, unit) => units.Add(unit.Position))
             .ToDictionary();
-        var modes = cluster.State.Snapshot.CodeModes.All;
+        var policies = cluster.State.Snapshot.CodeModes;
+        var modes = policies.All;
         if (_needsModes || !cluster.State.Snapshot.LostUnits.Covers(disks))
         {
             isRead &= await ReadModesAsync(lost, modes, ct);
@@ -60,13 +65,20 @@ public sealed class LostUnitCollector(ClusterCollector cluster)
 
         var counted = new LostUnits(
             [.. disks.Where(disk => lists.ContainsKey(disk.Key) || !listed.Contains(disk.Key))],
-            lost.CountBy(volume => VolumeDamage.Create(FindMode(volume, modes), volume.Value, volume.Value))
+            lost.CountBy(volume => VolumeDamage.Create(policies, FindMode(volume, modes), volume.Value, volume.Value))
                 .ToImmutableDictionary(count => count.Key, count => (long)count.Value),
             [.. idcs.Except(exact).Select(idc => idc.Key)]
         );
         cluster.State.Apply(before => before with { LostUnits = counted });
         return isRead;
     }
+
+    /// <summary>Limits the units of each volume. The worst case loses the first ones: local parity comes
+    /// last.</summary>
+    private static IEnumerable<UnitId> TakeWorst(IEnumerable<UnitId> units, int? limit) =>
+        limit is { } count
+            ? units.GroupBy(unit => unit.Volume).SelectMany(volume => volume.OrderBy(unit => unit.Position).Take(count))
+            : units;
 
     /// <summary>Looks up code modes, starting with the most damaged volumes. The lookup continues in the next round if
     /// a request failed, or if a remaining volume may be close to data loss.</summary>

@@ -110,7 +110,7 @@ public sealed class SchedulerCollector(
             }
             else
             {
-                followers.Add((host, answer.Value));
+                followers.Add((host, await AddErrorsAsync(client, answer.Value, ct)));
             }
         }
         if (followers.Count == 0)
@@ -120,8 +120,9 @@ public sealed class SchedulerCollector(
         // The leader may be neither registered nor configured, so query it through a follower.
         var follower = connect(followers[0].Host);
         var forwarded = Complete(follower, await follower.GetLeaderStatsAsync(ct));
-        CountErrors([.. followers, (null, forwarded.Value is { IsFromLeader: true } ? forwarded.Value : null)]);
-        if (forwarded.Value is { } leaderReading)
+        var leaderReading = forwarded.Value is { IsFromLeader: true } ? forwarded.Value : null;
+        CountErrors([.. followers, (null, leaderReading)]);
+        if (leaderReading is not null)
         {
             Apply(follower, leaderReading, isForwarded: true, forwarded.At);
         }
@@ -129,7 +130,7 @@ public sealed class SchedulerCollector(
         {
             state.Apply(before =>
                 before.ApplySchedulerFailure(
-                    forwarded.Outcome,
+                    forwarded.Value is null ? forwarded.Outcome : Outcome.Invalid,
                     "the leading scheduler is not responding",
                     forwarded.At,
                     leaderAnswers: false
@@ -140,7 +141,13 @@ public sealed class SchedulerCollector(
     }
 
     private async Task<(Uri, SchedulerReading?)> ReadAsync(SchedulerClient client, CancellationToken ct) =>
-        (client.Url, Complete(client, await client.GetStatsAsync(ct)).Value);
+        (client.Url, await AddErrorsAsync(client, Complete(client, await client.GetStatsAsync(ct)).Value, ct));
+
+    private async Task<SchedulerReading?> AddErrorsAsync(
+        SchedulerClient client,
+        SchedulerReading? stats,
+        CancellationToken ct
+    ) => stats is { Tasks.IsEmpty: true } ? Complete(client, await client.GetMetricsAsync(ct)).Value : stats;
 
     private void CountErrors(IEnumerable<(Uri? Host, SchedulerReading? Reading)> round)
     {

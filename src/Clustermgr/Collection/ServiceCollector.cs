@@ -44,7 +44,25 @@ public sealed class ServiceCollector(ClusterCollector cluster)
             all &= live?.Value is not null;
         }
         round.Endpoint = Endpoint.Config;
-        await round.AskAsync(client => client.GetCodeModesAsync(ct), (before, policies, _) => before.Apply(policies));
+        await CollectCodeModesAsync(round, ct);
         return all;
+    }
+
+    /// <summary>Reads the site's own definitions only if the cluster names a code mode that is not built in.</summary>
+    private async Task CollectCodeModesAsync(ReadRound round, CancellationToken ct)
+    {
+        var known = cluster.State.Snapshot.CodeModes.Own;
+        if (
+            await AskAsync(known) is { Value: { } policies }
+            && policies.All.Any(mode => mode is null || known.Contains(mode))
+            && await round.AskAsync(client => client.GetOwnCodeModesAsync(ct)) is { Value: { } own }
+            && !known.SequenceEqual(own)
+        )
+        {
+            await AskAsync([.. own]);
+        }
+
+        Task<Answer<CodeModePolicies>?> AskAsync(ImmutableArray<CodeMode> modes) =>
+            round.AskAsync(client => client.GetCodeModesAsync(modes, ct), (before, read, _) => before.Apply(read));
     }
 }

@@ -60,7 +60,10 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
                 }
                 isUnrecovered |= last is not null && CountNew(task.UnrecoveredErrors ?? 0, last.UnrecoveredErrors) > 0;
             }
-            deletions.Add(reading.Task(TaskReading.BlobDelete)?.RecentTries);
+            if (reading.Task(TaskReading.BlobDelete) is { } deleting)
+            {
+                deletions.Add(deleting.RecentTries);
+            }
         }
         var tries = deletions.Contains(null)
             ? default

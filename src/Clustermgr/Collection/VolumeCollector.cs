@@ -12,21 +12,26 @@ public sealed class VolumeCollector(ClusterCollector cluster)
 
     private static readonly TimeSpan MaxWaitForProbes = TimeSpan.FromMinutes(1);
 
-    /// <summary>The first scan waits until each blobnode was probed. Before that, it would count the units that are
-    /// being compacted as missing, and its result would stay for a whole interval.</summary>
-    private bool AwaitsFirstProbes =>
-        cluster.Probes is not null
-        && cluster.State.Snapshot is { VolumeScan: null, Hosts: var hosts }
+    /// <summary>The first scan waits for the code modes, and until each blobnode was probed. Before that, it would
+    /// count the units that are being compacted as missing, and its result would stay for a whole interval.</summary>
+    private bool IsTooEarly =>
+        cluster.State.Snapshot is { VolumeScan: null, Hosts: var hosts } snapshot
         && (
-            !hosts.ListedAt.ContainsKey(ServiceRecord.Blobnode)
-            || hosts.All.Any(host => host is { IsBlobnode: true, Probes.Last: null })
+            !snapshot.ServicesAttempted
+            || (
+                cluster.Probes is not null
+                && (
+                    !hosts.ListedAt.ContainsKey(ServiceRecord.Blobnode)
+                    || hosts.All.Any(host => host is { IsBlobnode: true, Probes.Last: null })
+                )
+            )
         );
 
     /// <summary>Scans all volumes into the snapshot. Returns false if the scan was aborted.</summary>
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var deadline = cluster.Clock.Now + MaxWaitForProbes;
-        while (AwaitsFirstProbes && cluster.Clock.Now < deadline)
+        while (IsTooEarly && cluster.Clock.Now < deadline)
         {
             await cluster.Clock.DelayAsync(TimeSpan.FromSeconds(1), ct);
         }
@@ -65,7 +70,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
             {
                 return false;
             }
-            stock = stock.Add(batch, cluster.Clock.Now) with { IsWhole = from == 0 };
+            stock = stock.Add(batch, cluster.State.Snapshot.CodeModes, cluster.Clock.Now) with { IsWhole = from == 0 };
             var isOld = batches >= RecentBatches;
             if (
                 stock.IsWhole

@@ -168,6 +168,9 @@ public static class Messages
     public static Message UpToVolumes(long volumes) => Of($"up to {volumes} volumes");
 
     public static Message OneVolume => Of($"1 volume");
+    public static Message AssumesWorstDisks =>
+        Of($"That is the worst case: a blobnode does not say which of its disks fail.");
+
     public static Message WorstCase => Of($"a worst-case bound, not a count");
     public static Message NoUnitLost => Of($"No volume has lost a unit.");
 
@@ -208,6 +211,8 @@ public static class Messages
 
     public static Message ProxiesDown(string idc) => Of($"all proxies in {idc} are down");
 
+    public static Message KafkaBlocksProxies => Of($"Kafka does not answer the proxies");
+
     public static Message KafkaUnreachable => Of($"the proxies cannot reach Kafka, so nothing is deleted");
 
     public static Message HostsRecovering => Of($"recovering, waiting for a refresh of disk status");
@@ -236,6 +241,11 @@ public static class Messages
     public static Message RepairStalled => Of($"a repair or drop is stalled");
 
     public static Message PathOnHost(string path, string host) => Of($"{path} on {host}");
+
+    public static Message DiskHeldBack(ulong disk, Message place) =>
+        Of($"disk {disk} fails, and is held back: {place}");
+
+    public static Message HostHoldsBack(string host, int disks) => Of($"{host} holds back failing disks: {disks}");
 
     public static Message DiskBroken(ulong disk, Message place) => Of($"disk {disk} is broken: {place}");
 
@@ -340,6 +350,8 @@ public static class Messages
 
     public static Message RestartLeadingScheduler =>
         Of($"Check that Kafka answers, and restart the leading scheduler.");
+    public static Message CheckKafka => Of($"Check that the Kafka brokers answer, and restart those that are hung.");
+
     public static Message StartKafka => Of($"Start the Kafka brokers.");
 
     public static Message Enable(Message task) => Of($"Enable {task}: only the value true turns it on.");
@@ -446,6 +458,9 @@ public static class Messages
     public static Message WaitForElection => Of($"an election takes up to 40 s");
     public static Message WaitForRefresh => Of($"clustermgr refreshes disk status within 5 minutes");
     public static Message WaitForClients => Of($"the fault is no longer seen, and clients need up to a minute");
+    public static Message WaitForOtherRepairs =>
+        Of($"the blobnode marks a failing disk broken when other repairs have finished");
+
     public static Message WaitForRepair => Of($"the scheduler repairs one disk at a time");
 
     // Actions that make an incident worse, phrased to follow "Do not"
@@ -461,6 +476,9 @@ public static class Messages
         Of($"restart blobnodes or mark disks as broken: they recover within 15 minutes");
     public static Message NeverSetBrokenEarly =>
         Of($"set a disk broken while its host can come back: that cannot be undone");
+    public static Message NeverSetHeldBackBroken =>
+        Of($"pull the disk, mark it broken or restart its blobnode: CubeFS holds it back on purpose");
+
     public static Message NeverRestartWithoutKafka => Of($"restart a proxy or a scheduler: none starts without Kafka");
     public static Message NeverPullBrokenDisk => Of($"pull a disk that is broken or repairing");
     public static Message NeverPullBeforeEmpty => Of($"pull a disk before it is empty");

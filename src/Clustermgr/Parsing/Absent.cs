@@ -6,11 +6,9 @@ internal enum Absent
 {
     Never = 0,
 
-    /// <summary>Some CubeFS releases lack the field; its value is then unknown.</summary>
-    InReleases = 1,
+    /// <summary>From v3.6.0 on, CubeFS omits the field when its value is 0.</summary>
+    WhenZero = 1,
 
-    /// <summary>The CubeFS master branch omits the field when its value is 0.</summary>
-    WhenZero = 2,
-
-    Anywhere = 4,
+    /// <summary>Some versions of CubeFS lack the field; its value is then unknown.</summary>
+    Anywhere = 2,
 }

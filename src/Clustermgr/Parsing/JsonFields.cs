@@ -16,7 +16,14 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
 
     public bool Has(ReadOnlySpan<byte> name) => json.TryGetProperty(name, out _);
 
-    /// <param name="camel">The camel-case name that CubeFS releases use, if it differs from the name on master.</param>
+    /// <summary>Whether a field is an object that has both fields, with any value.</summary>
+    public bool Has(ReadOnlySpan<byte> name, ReadOnlySpan<byte> first, ReadOnlySpan<byte> second) =>
+        json.TryGetProperty(name, out var inner)
+        && inner.ValueKind == JsonValueKind.Object
+        && inner.TryGetProperty(first, out _)
+        && inner.TryGetProperty(second, out _);
+
+    /// <param name="camel">The camel-case name that CubeFS uses up to v3.5.3, if it differs.</param>
     public ulong? Unsigned(ReadOnlySpan<byte> name, ReadOnlySpan<byte> camel = default, Absent absent = Absent.Never) =>
         Find(name, camel, absent) is not { } value ? (IsZero(absent) ? 0 : null)
         : value.ValueKind == JsonValueKind.Number && value.TryGetUInt64(out var number) ? number
@@ -170,8 +177,8 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
             }
             position++;
         }
-        var allowed = Absent.Anywhere | (log.Dialect == Dialect.SnakeCase ? Absent.WhenZero : Absent.InReleases);
-        if (found is null ? (absent & allowed) == 0 : kind is not null && kind != found.Value.ValueKind)
+        var isRequired = !absent.HasFlag(Absent.Anywhere) && !IsZero(absent);
+        if (found is null ? isRequired : kind is not null && kind != found.Value.ValueKind)
         {
             log.AddMissing(GetPath(name, camel));
             return null;
@@ -179,7 +186,7 @@ internal sealed class JsonFields(JsonElement json, string path, SchemaLog log)
         return found;
     }
 
-    private bool IsZero(Absent absent) => absent.HasFlag(Absent.WhenZero) && log.Dialect == Dialect.SnakeCase;
+    private bool IsZero(Absent absent) => absent.HasFlag(Absent.WhenZero) && log.OmitsZeros;
 
     private T? Mistyped<T>(ReadOnlySpan<byte> name, ReadOnlySpan<byte> camel)
         where T : struct

@@ -14,7 +14,11 @@ internal sealed class SchemaLog(bool strict)
 
     public bool IsStrict => strict;
 
+    /// <summary>The spelling in which findings name a field.</summary>
     public Dialect Dialect { get; set; } = Dialect.SnakeCase;
+
+    /// <summary>Whether an absent <see cref="Absent.WhenZero"/> field is 0.</summary>
+    public bool OmitsZeros { get; set; } = true;
 
     public ImmutableArray<SchemaFinding> Findings => [.. _findings];
 

@@ -145,7 +145,10 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private bool HasUnlistedFailure =>
         Analysis
             .Storage.Health.Get(DiskHealth.Failed)
-            .Any(disk => !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id));
+            .Any(disk =>
+                !Analysis.Storage.Health.MayBeHeldBack(disk.Id)
+                && !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id)
+            );
 
     private Task<bool> ListDisksAsync(CancellationToken ct)
     {

@@ -49,7 +49,7 @@ internal sealed class ClientTraffic(SimulationState state)
         }
 
         var mistakes = state.Access.Traits.HasFlag(AccessTraits.Careless) ? 10 * requests : 0;
-        var (limited, oversized) = state.Options.Version <= ServerVersion.V350 ? (552, 553) : (429, 400);
+        var (limited, oversized) = state.Options.Has(Difference.LimiterAnswers552) ? (552, 553) : (429, 400);
         Respond(host, "access.put", 200, requests - writes);
         Respond(host, "access.put", 500, writes);
         Respond(host, "access.put", 466, mistakes);
@@ -81,12 +81,12 @@ internal sealed class ClientTraffic(SimulationState state)
                 );
     }
 
-    /// <summary>Counts that a blobnode has timed out while a write needed it.</summary>
-    public void Punish(string host, string blobnode) =>
+    /// <summary>Counts that a blobnode or a proxy has timed out while a request needed it.</summary>
+    public void Punish(string host, string process, string module) =>
         FindAccess(host)
             .Add(
-                $"blobstore_access_unhealth{{action=\"punish\",cluster=\"{state.Options.ClusterId}\",host=\"{blobnode}\","
-                    + "module=\"diskwith\",reason=\"Timeout\"}",
+                $"blobstore_access_unhealth{{action=\"punish\",cluster=\"{state.Options.ClusterId}\",host=\"{process}\","
+                    + $"module=\"{module}\",reason=\"Timeout\"}}",
                 1
             );
 
@@ -118,7 +118,7 @@ internal sealed class ClientTraffic(SimulationState state)
         var writes = 10 * BlobsPerWrite * (state.Now - counters.At).TotalSeconds;
         counters.StartedAt = state.FindBlobnode(blobnode)?.StartedAt ?? DateTimeOffset.UnixEpoch;
         counters.At = state.Now;
-        var api = state.Options.Version < ServerVersion.V350 ? "blobnode.shard" : "blobnode.shard.put";
+        var api = state.Options.Has(Difference.ShardApiWithoutVerb) ? "blobnode.shard" : "blobnode.shard.put";
         foreach (
             var disk in disks.Where(disk =>
                 PerSecond > 0 && disk is { Status: SimulatedDiskStatus.Normal, Readonly: false } && !NeverResponds(disk)
@@ -140,9 +140,9 @@ internal sealed class ClientTraffic(SimulationState state)
         return counters.Format();
     }
 
-    /// <summary>In v3.5, writes wait for hung metadata without limit, so no response is counted.</summary>
+    /// <summary>Writes can wait for hung metadata without limit, so no response is counted.</summary>
     private bool NeverResponds(Disk disk) =>
-        disk.Device.Fault == DiskFault.Stuck && state.Options.Version is ServerVersion.V350 or ServerVersion.V35;
+        disk.Device.Fault == DiskFault.Stuck && state.Options.Has(Difference.EndlessMetadataWait);
 
     private Counters Find(string host) => _processes.GetValueOrDefault(host) ?? (_processes[host] = new(state.Now));
 

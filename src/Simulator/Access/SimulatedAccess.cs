@@ -41,6 +41,9 @@ public enum AccessTraits
 
     /// <summary>Timeouts of a lossy blobnode come before the quorum of a write, so that the counters name it.</summary>
     Punishing = 2048,
+
+    /// <summary>Kafka is hung, so deletions time out, and the access services punish their proxies.</summary>
+    HungKafka = 4096,
 }
 
 /// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on
@@ -71,6 +74,8 @@ internal sealed class SimulatedAccess(SimulationState state)
     private const int MaxDeletedAtOnce = 1024;
 
     public AccessTraits Traits { get; set; }
+
+    public bool LacksKafka => (Traits & (AccessTraits.NoKafka | AccessTraits.HungKafka)) != 0;
 
     public double ErraticShare { get; set; } = 1 / 3.0;
 
@@ -191,8 +196,10 @@ internal sealed class SimulatedAccess(SimulationState state)
         var volumes = Traffic.PerSecond > 0 ? state.Volumes.All : [];
         var isServed = service is { Online: true, Fault: not (ProcessFault.Blocked or ProcessFault.Starting) };
         var isCutOff = !isServed || service.Fault == ProcessFault.Stranded || FindDeadProxy(service) is not null;
+        var isKafkaHung = state.Work.IsBusy && Traits.HasFlag(AccessTraits.HungKafka);
         var writes =
             isCutOff || !HasSpace() ? 1
+            : isKafkaHung && state.Options.Has(Difference.HungKafkaFailsWrites) ? 0.8
             : Traits.HasFlag(AccessTraits.Erratic) ? ErraticShare
             : GetShare(volume => !volume.IsWritable);
         var reads = isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20));
@@ -206,7 +213,7 @@ internal sealed class SimulatedAccess(SimulationState state)
                     Traffic.MissedShare,
                     GetShare(volume => !Array.TrueForAll(volume.Units, disk => disk.IsLive))
                 ),
-            areLost: Traits.HasFlag(AccessTraits.NoKafka) || FindDeadProxy(service) is not null
+            areLost: LacksKafka || FindDeadProxy(service) is not null
         );
         foreach (
             var lossy in state.Services.Where(other =>
@@ -214,7 +221,14 @@ internal sealed class SimulatedAccess(SimulationState state)
             )
         )
         {
-            Traffic.Punish(service.Host, lossy.Host);
+            Traffic.Punish(service.Host, lossy.Host, "diskwith");
+        }
+
+        if (all > 0 && (isKafkaHung || FindDeadProxy(service) is not null))
+        {
+            state
+                .Services.FindAll(other => other.Name == Proxy && other.Idc == service.Idc)
+                .ForEach(proxy => Traffic.Punish(service.Host, proxy.Host, Proxy));
         }
         if (service is { Online: false, Fault: not ProcessFault.Hung })
         {
@@ -279,7 +293,7 @@ internal sealed class SimulatedAccess(SimulationState state)
         {
             return SimulatedAnswer.IllegalArguments;
         }
-        if (Traits.HasFlag(AccessTraits.NoKafka))
+        if (LacksKafka)
         {
             return SimulatedAnswer.Json(new JsonObject { ["failed_locations"] = locations.DeepClone() }, 226);
         }

@@ -42,13 +42,32 @@ internal sealed class ReadEndpoints(SimulationState state)
 
     public SimulatedAnswer ConfigGet(SimulatedRequest request) =>
         request.Text("key") == "code_mode" ? SimulatedAnswer.Json(JsonValue.Create(DescribeCodeModes()))
+        : request.Text("key") == "code_mode_extend" && state.Options.HasOwnCodeMode
+            ? SimulatedAnswer.Json(JsonValue.Create(DescribeOwnCodeMode()))
         : state.Switches.TryGetValue(request.Text("key"), out var value) ? SimulatedAnswer.Json(JsonValue.Create(value))
         : SimulatedAnswer.Error(404, "Not Found");
+
+    private string CodeModeName =>
+        $"EC{state.Options.DataUnits}P{state.Options.DataUnits}{(state.Options.HasOwnCodeMode ? "Site" : "")}";
+
+    private string DescribeOwnCodeMode() =>
+        new JsonArray(
+            new JsonObject
+            {
+                ["code_mode"] = state.Options.CodeMode,
+                ["name"] = CodeModeName,
+                ["n"] = state.Options.DataUnits,
+                ["m"] = state.Options.DataUnits,
+                ["l"] = 0,
+                ["az_count"] = state.Options.Idcs.Count,
+                ["put_quorum"] = (2 * state.Options.DataUnits) - 1,
+            }
+        ).ToJsonString();
 
     private string DescribeCodeModes()
     {
         var isAlone = state.LargeMode == LargeMode.Off;
-        var small = $"EC{state.Options.DataUnits}P{state.Options.DataUnits}";
+        var small = CodeModeName;
         return $"[{Describe(small, 0, isAlone ? MaxBlob : VolumeSet.MaxSmallBlob, true)},"
             + $"{Describe("EC15P12", VolumeSet.MaxSmallBlob + 1, MaxBlob, !isAlone)}]";
 
@@ -109,7 +128,7 @@ internal sealed class ReadEndpoints(SimulationState state)
 
     public SimulatedAnswer VolumeList(Member member, SimulatedRequest request)
     {
-        var most = state.Options.Version == ServerVersion.V32 ? 500 : 2000;
+        var most = state.Options.Has(Difference.SmallVolumeBatches) ? 500 : 2000;
         var count = (int)Math.Min(request.Number("count")!.Value, most);
         var marker = request.Number("marker");
         var page = state.Volumes.All.Where(v => v.Id > marker).Take(count).ToList();
@@ -156,7 +175,7 @@ internal sealed class ReadEndpoints(SimulationState state)
     {
         state.Inventory.FillTo(state.Now);
         // For an empty result, v3.3 was observed to return an empty list, and master null.
-        var isNull = disks.Count == 0 && state.Options.Version > ServerVersion.V33;
+        var isNull = disks.Count == 0 && state.Options.Has(Difference.NullDiskLists);
         return SimulatedAnswer.Json(
             new JsonObject
             {
@@ -171,7 +190,7 @@ internal sealed class ReadEndpoints(SimulationState state)
         // Until its first heartbeat arrives, a restarted member lists a disk as it was registered: empty.
         var isHeard =
             state.Now >= disk.Host.GetNextHeartbeat(member.StartedAt, state.Options.Timings.HeartbeatInterval);
-        var version = state.Options.Version;
+
         return new JsonObject
         {
             ["cluster_id"] = state.Options.ClusterId,
@@ -183,8 +202,8 @@ internal sealed class ReadEndpoints(SimulationState state)
             ["readonly"] = disk.Readonly,
             ["create_time"] = disk.CreatedAt.UtcDateTime,
             ["last_update_time"] = disk.CreatedAt.UtcDateTime, // does not move when the status changes
-            ["disk_set_id"] = version >= ServerVersion.V33 ? 2 : null,
-            ["node_id"] = version >= ServerVersion.V33 ? disk.NodeId : null,
+            ["disk_set_id"] = state.Options.Has(Difference.DiskSets) ? 2 : null,
+            ["node_id"] = state.Options.Has(Difference.DiskSets) ? disk.NodeId : null,
             ["disk_id"] = disk.Id,
             ["used"] = isHeard ? disk.Used : 0,
             ["free"] = isHeard ? disk.Free : disk.Size,
@@ -192,7 +211,7 @@ internal sealed class ReadEndpoints(SimulationState state)
             ["max_chunk_cnt"] = disk.MaxChunks,
             ["free_chunk_cnt"] = isHeard ? disk.FreeChunks : disk.MaxChunks,
             ["used_chunk_cnt"] = isHeard ? disk.UsedChunks : 0,
-            ["oversold_free_chunk_cnt"] = version >= ServerVersion.Master ? 0 : null,
+            ["oversold_free_chunk_cnt"] = state.Options.Has(Difference.OversoldChunks) ? 0 : null,
         }.OmitNulls();
     }
 
@@ -232,7 +251,7 @@ internal sealed class ReadEndpoints(SimulationState state)
 
     /// <summary>Since June 2026, volumes and units are protocol buffers, whose JSON leaves out empty values.</summary>
     private JsonObject OmitEmpty(JsonObject row) =>
-        state.Options.Version < ServerVersion.Master2026
+        !state.Options.Has(Difference.ProtobufVolumes)
             ? row
             : new(
                 from entry in row

@@ -71,11 +71,11 @@ internal sealed class Router(SimulationState state)
             ("GET", "/kv/list") => Read(() => _reads.JobList(request)),
             ("GET", "/volume/list") => Read(() => _reads.VolumeList(member, request)),
             ("GET", "/v2/volume/list") => Read(() => _reads.VolumeListV2(member, request)),
-            ("GET", "/shardnode/disk/list") when state.Options.Version >= ServerVersion.Master => Read(() =>
+            ("GET", "/shardnode/disk/list") when state.Options.Has(Difference.Shardnodes) => Read(() =>
                 _reads.DiskList(member, inventory.ShardnodeDisks, request)
             ),
             ("POST", "/config/set") => Write(_ => _writes.ConfigSet(request)),
-            ("POST", "/cluster/set") when state.Options.Version >= ServerVersion.Master2026 => Write(_ =>
+            ("POST", "/cluster/set") when state.Options.Has(Difference.ReadOnlyKey) => Write(_ =>
                 state.SetSwitch(SimulationState.ReadOnlyKey, request.Text("readonly"))
                     ? SimulatedAnswer.Empty(200)
                     : SimulatedAnswer.ProposeError
@@ -125,7 +125,7 @@ internal sealed class Router(SimulationState state)
         {
             return Wait(pending, quorum && member.ReadsFrom < end ? member.ReadsFrom : end);
         }
-        return state.Options.Version == ServerVersion.V32 && pending.Request.Path == "/config/get"
+        return state.Options.Has(Difference.EmptySwitchOnError) && pending.Request.Path == "/config/get"
             ? SimulatedAnswer.Json(200, "\"\"")
             : SimulatedAnswer.Error(908, "raft read index error");
     }

@@ -29,17 +29,15 @@ internal static class StatBody
             ["active_volume"] = state.Volumes.Count(VolumeStatus.Active),
             ["lock_volume"] = state.Volumes.Count(VolumeStatus.Lock),
             ["unlocking_volume"] = state.Volumes.Count(VolumeStatus.Unlocking),
-            ["writable_space"] =
-                state.Options.Version >= ServerVersion.Master2026
-                    ? state.Volumes.All.Sum(volume => Volume.Size - volume.Used)
-                    : null,
+            ["writable_space"] = state.Options.Has(Difference.WritableVolumeSpace)
+                ? state.Volumes.All.Sum(volume => Volume.Size - volume.Used)
+                : null,
         }.OmitNulls();
         return stat;
     }
 
     private static JsonObject CreateRaft(SimulationState state, Member member, RandomSource random)
     {
-        var version = state.Options.Version;
         var commit = member.Role == Role.Leader ? member.LastIndex : member.AppliedIndex;
         var backlog = Math.Min(member.ApplyBacklog, commit);
         var raft = new JsonObject
@@ -53,7 +51,7 @@ internal static class StatBody
             ["applied"] = commit - backlog,
             [Name("raftApplied")] = commit,
             ["transferee"] = member.Transferee,
-            [Name("applyingLength")] = version == ServerVersion.V32 ? null : Math.Min(backlog, 128),
+            [Name("applyingLength")] = !state.Options.Has(Difference.ApplyQueue) ? null : Math.Min(backlog, 128),
         }.OmitNulls();
         raft["peers"] =
             member.Role == Role.Leader
@@ -62,7 +60,7 @@ internal static class StatBody
         return raft;
 
         string Name(string released) =>
-            version >= ServerVersion.Master ? JsonNamingPolicy.SnakeCaseLower.ConvertName(released) : released;
+            state.Options.Has(Difference.SnakeCase) ? JsonNamingPolicy.SnakeCaseLower.ConvertName(released) : released;
 
         JsonObject CreatePeer(ulong id, Progress peer)
         {

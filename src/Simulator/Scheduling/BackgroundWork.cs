@@ -80,7 +80,7 @@ internal sealed class BackgroundWork(SimulationState state)
     {
         state.Clock.Schedule(Tick, Work);
         Compact();
-        if (state.Access.Traits.HasFlag(AccessTraits.NoKafka) || state.Volumes.All.Count == 0)
+        if (state.Access.LacksKafka || state.Volumes.All.Count == 0)
         {
             return;
         }

@@ -10,7 +10,7 @@ internal sealed class SchedulerAnswers(SimulationState state)
     private SimulatedScheduler Scheduler => state.Scheduler;
 
     /// <summary>v3.2 serves /stats/leader as /leader/stats.</summary>
-    private string LeaderPath => state.Options.Version == ServerVersion.V32 ? "/leader/stats" : "/stats/leader";
+    private string LeaderPath => state.Options.Has(Difference.OldLeaderPath) ? "/leader/stats" : "/stats/leader";
 
     /// <summary>During a repair or drop, the leading scheduler lists its tasks in clustermgr for each
     /// /stats.</summary>
@@ -25,6 +25,7 @@ internal sealed class SchedulerAnswers(SimulationState state)
                 ? SimulatedAnswer.IllegalArguments
                 : SimulatedAnswer.Empty(200),
             "/stats" => CreateStats(service),
+            "/metrics" => ListMetrics(service),
             var path when path != LeaderPath => SimulatedAnswer.UnknownPath,
             _ => Scheduler.Leader is { Online: true } ? CreateStats(Scheduler.Leader) : SimulatedAnswer.Empty(502),
         };
@@ -55,20 +56,31 @@ internal sealed class SchedulerAnswers(SimulationState state)
                 ["time_out_per_min"] = NoCounts,
             };
         }
-        blobnode[BackgroundWork.Repair] = CreateMessageTask(
-            service,
-            BackgroundWork.Repair,
-            (long)Scheduler.Errors,
-            (long)Math.Ceiling(Scheduler.LostBlobErrors)
-        );
-        blobnode[BackgroundWork.Delete] = CreateMessageTask(service, BackgroundWork.Delete, Scheduler.DeletionErrors);
+        var reports = leads || !state.Options.Has(Difference.FollowerReportsNulls);
+        foreach (var task in (string[])[BackgroundWork.Repair, BackgroundWork.Delete])
+        {
+            blobnode[task] = reports ? CreateMessageTask(service, task) : null;
+        }
+
         return SimulatedAnswer.Json(
-            new JsonObject
-            {
-                ["blobnode"] = blobnode,
-                ["shard"] = new JsonObject { ["shard_disk_repair"] = null },
-            }
+            state.Options.Has(Difference.TasksAtTopLevel)
+                ? blobnode
+                : new JsonObject
+                {
+                    ["blobnode"] = blobnode,
+                    ["shard"] = new JsonObject { ["shard_disk_repair"] = null },
+                }
         );
+    }
+
+    private SimulatedAnswer ListMetrics(SimulatedService service)
+    {
+        var text = Format(BackgroundWork.Delete, "delete") + Format(BackgroundWork.Repair, BackgroundWork.Repair);
+        return new(200, "text/plain", Encoding.UTF8.GetBytes(text));
+
+        string Format(string task, string label) =>
+            $"scheduler_task_shard_cnt{{cluster_id=\"{state.Options.ClusterId}\",kind=\"failed\","
+            + $"task_type=\"{label}\"}} {CreateMessageTask(service, task)["total_err_cnt"]}\n";
     }
 
     private JsonObject CreateDiskTask(string task, string disks, string done)
@@ -114,10 +126,13 @@ internal sealed class SchedulerAnswers(SimulationState state)
         ]).OmitNulls();
     }
 
-    /// <param name="errors">Errors that every scheduler reports, besides those of its own messages.</param>
-    /// <param name="lost">The same, for blobs that cannot be rebuilt.</param>
-    private JsonObject CreateMessageTask(SimulatedService service, string task, long errors, long lost = 0)
+    private JsonObject CreateMessageTask(SimulatedService service, string task)
     {
+        // Every scheduler reports these errors, besides those of its own messages.
+        var (errors, lost) =
+            task == BackgroundWork.Repair
+                ? ((long)Scheduler.Errors, (long)Math.Ceiling(Scheduler.LostBlobErrors))
+                : (Scheduler.DeletionErrors, 0);
         var counts = state.Work.GetCounts(service.Host, task);
         var byText = counts.Errors.ToDictionary();
         byText[BackgroundWork.LostBlob] = byText.GetValueOrDefault(BackgroundWork.LostBlob) + lost;

@@ -55,10 +55,10 @@ internal sealed class Device
         }
     }
 
-    public void Restart()
+    public void Restart(SimulatorOptions options)
     {
         (_countedAt, _operations, _milliseconds) = (null, 0, 0);
-        Inspection.Reset();
+        Inspection.Restart(options);
     }
 
     public void WriteMetrics(StringBuilder text, string diskLabels, string host, DateTimeOffset now)

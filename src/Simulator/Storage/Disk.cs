@@ -23,6 +23,13 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     public bool Readonly { get; set; }
     public Device Device { get; } = new();
 
+    /// <summary>Whether the disk fails, and its blobnode has only made it read-only so far.</summary>
+    public bool IsHeldBack
+    {
+        get => field && Status == SimulatedDiskStatus.Normal;
+        set;
+    }
+
     /// <summary>Whether the disk is in the dropping list. clustermgr tracks this separately from the status.</summary>
     public bool Dropping { get; set; }
 
@@ -32,6 +39,7 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
         Status != SimulatedDiskStatus.Broken
         && Host is { SilentSince: null, IsBlocked: false }
         && UnmountedAt is null
+        && !IsHeldBack
         && Device.Fault is not (DiskFault.Hung or DiskFault.Damaged or DiskFault.Stuck);
 
     /// <summary>When the disk was unmounted; null while mounted. An unmounted disk stays normal, but its heartbeat

@@ -20,7 +20,7 @@ internal static class SpaceStat
     )
     {
         var (options, inventory) = (state.Options, state.Inventory);
-        var master = options.Version >= ServerVersion.Master;
+        var omitsEmpty = options.Has(Difference.Shardnodes);
         var disks =
             member.LastIndex == 0 ? []
             : shardnodes ? inventory.ShardnodeDisks
@@ -33,30 +33,30 @@ internal static class SpaceStat
         {
             ["total_space"] = normal.Sum(disk => disk.Size),
             ["free_space"] = free,
-            ["readonly_space"] = options.Version >= ServerVersion.V35 ? normal.Sum(disk => disk.Free) - free : null,
+            ["readonly_space"] = options.Has(Difference.ReadonlySpace) ? normal.Sum(disk => disk.Free) - free : null,
             ["used_space"] = normal.Sum(disk => disk.Used),
-            ["reserved_space"] = master ? 0 : null,
+            ["reserved_space"] = options.Has(Difference.ReservedSpace) ? 0 : null,
             ["writable_space"] = shardnodes ? free : CountWritable(live, options.Idcs.Count, inventory),
             [shardnodes ? "total_shard_node" : "total_blob_node"] = Count(
                 shardnodes || member.LastIndex == 0 ? disks.Count : inventory.Blobnodes.Count
             ),
             ["total_disk"] = disks.Count,
         }.OmitNulls();
-        // Without any disks, CubeFS master returns null, while releases return a row of zeros per IDC.
+        // Without any disks, versions with shardnodes return null, and older ones a row of zeros per IDC.
         space["disk_stat_infos"] =
-            master && disks.Count == 0 ? null : new JsonArray([.. options.Idcs.Select(CreateRow)]);
+            omitsEmpty && disks.Count == 0 ? null : new JsonArray([.. options.Idcs.Select(CreateRow)]);
         return space;
 
         // CubeFS v3.5.1 to v3.5.3 omit dropping, dropped and repaired disks from the statistics.
         bool IsLeftOut(Disk disk) =>
-            options.Version == ServerVersion.V35
+            options.Has(Difference.UncountedRetiredDisks)
             && (disk.Dropping || disk.Status is SimulatedDiskStatus.Repaired or SimulatedDiskStatus.Dropped);
 
         bool HasFreeChunks(Disk disk) =>
-            options.Version < ServerVersion.Master2026 || disk.Status == SimulatedDiskStatus.Normal;
+            !options.Has(Difference.FreeChunksOfNormalDisksOnly) || disk.Status == SimulatedDiskStatus.Normal;
 
-        // CubeFS master omits these counts when they are 0.
-        JsonNode? Count(long value) => master && value == 0 ? null : value;
+        // Versions with shardnodes omit these counts when they are 0.
+        JsonNode? Count(long value) => omitsEmpty && value == 0 ? null : value;
 
         JsonObject CreateRow(string idc)
         {
@@ -74,7 +74,8 @@ internal static class SpaceStat
                 ["total"] = here.Count,
                 [$"total_{unit}"] = Count(units),
                 [$"total_free_{unit}"] = Count(freeUnits),
-                ["total_oversold_free_chunk"] = master && !shardnodes ? Count(freeUnits) : null,
+                ["total_oversold_free_chunk"] =
+                    options.Has(Difference.OversoldChunks) && !shardnodes ? Count(freeUnits) : null,
                 ["available"] = availableHere,
                 ["readonly"] = here.Count(disk => disk.Readonly),
                 ["expired"] = availableHere - live.Count(disk => disk.Host.Idc == idc),

@@ -132,7 +132,7 @@ public sealed class RecordedClientsTests
             return snapshot with
             {
                 CodeModes = new([new(CodeMode.Find("EC6P6"), 0, long.MaxValue)]),
-                VolumeStock = VolumeStock.Create(at).Add(volumes, at) with { IsWhole = true },
+                VolumeStock = VolumeStock.Create(at).Add(volumes, CodeModePolicies.None, at) with { IsWhole = true },
             };
         }
         if (row.Path.EndsWith("=PROXY", StringComparison.Ordinal))

@@ -136,7 +136,10 @@ public sealed class VolumeStockTests
         return Healthy().Says(0, leader) with
         {
             CodeModes = Policies,
-            VolumeStock = VolumeStock.Create(Start).Add(new([.. volumes], 0, 0), Start) with { IsWhole = true },
+            VolumeStock = VolumeStock.Create(Start).Add(new([.. volumes], 0, 0), Policies, Start) with
+            {
+                IsWhole = true,
+            },
         };
     }
 }

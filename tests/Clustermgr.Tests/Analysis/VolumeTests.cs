@@ -72,7 +72,7 @@ public sealed class VolumeTests
     {
         var lost = positions.Aggregate(default(UnitSet), (units, position) => units.Add(position));
 
-        var damage = VolumeDamage.Create(CodeMode.Find("EC6P3L3")!.Number, lost, lost);
+        var damage = VolumeDamage.Create(CodeModePolicies.None, CodeMode.Find("EC6P3L3")!.Number, lost, lost);
 
         Assert.Equal((3, left), (damage.Missing, damage.DataLeft));
     }

@@ -34,7 +34,7 @@ public sealed class ListTests : ClientTestBase
     {
         var policies = string.Join(',', Policy("EC3P3", true), Policy("EC15P12", false), Policy(widest, true));
 
-        var answer = await AnswerOfAsync(200, $"\"[{policies}]\"", client => client.GetCodeModesAsync(Ct));
+        var answer = await AnswerOfAsync(200, $"\"[{policies}]\"", client => client.GetCodeModesAsync([], Ct));
 
         Assert.True(policies.Length > 300);
         Assert.Equal((Outcome.Ok, share), (answer.Outcome, answer.Value?.Widest?.DataShare));

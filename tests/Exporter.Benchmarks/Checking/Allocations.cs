@@ -32,7 +32,7 @@ internal static class Allocations
             new ChangeLog(Serilog.Core.Logger.None, "cluster-1", clock)
         );
         var state = new ClusterState(known.Analysis, clock, publication.Publish);
-        using var transport = new AnsweringHandler(PolledCluster.LeaderStat(ServerVersion.Master));
+        using var transport = new AnsweringHandler(PolledCluster.LeaderStat(ServerVersion.Master2025));
         var clients = known.Snapshot.Members.Select(member => new ClustermgrClient(
             transport,
             new ClientOptions(new Uri($"http://{member.Name}"), null, TimeSpan.FromSeconds(3), 8 << 20),

@@ -16,7 +16,7 @@ internal static class PolledCluster
         new() { SchedulerInterval = TimeSpan.Zero, ProbeInterval = TimeSpan.Zero }
     );
 
-    public static ClusterPublication Poll(int number, ServerVersion version = ServerVersion.Master)
+    public static ClusterPublication Poll(int number, ServerVersion version = ServerVersion.Master2025)
     {
         var time = TimeProvider.System;
         var clock = new SteadyClock(time);

@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Benchmarks.Micro;
 public class RequestBenchmarks
 {
     private readonly ClustermgrClient _client = new(
-        new AnsweringHandler(PolledCluster.LeaderStat(ServerVersion.Master)),
+        new AnsweringHandler(PolledCluster.LeaderStat(ServerVersion.Master2025)),
         new ClientOptions(new Uri("http://10.0.0.1:9998"), null, TimeSpan.FromSeconds(3), 8 << 20),
         TimeProvider.System
     );

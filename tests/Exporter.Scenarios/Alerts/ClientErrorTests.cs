@@ -117,7 +117,7 @@ public sealed class ClientErrorTests
             Analyze($"0:00 traffic {traffic}").Clients.Requests.GetRate(requests => requests.Writes)
         );
 
-    private static ClusterAnalysis Analyze(string steps, ServerVersion version = ServerVersion.Master)
+    private static ClusterAnalysis Analyze(string steps, ServerVersion version = ServerVersion.Master2025)
     {
         ClusterAnalysis last = null!;
         IncidentRun.Play(

@@ -80,4 +80,47 @@ public sealed class MatrixTests
 
         Assert.Empty(gone);
     }
+
+    /// <summary>The first incident of each page, and the example of each cause that pages.</summary>
+    public static TheoryData<string, ServerVersion> PagesOfVersions
+    {
+        get
+        {
+            var plain = Incidents
+                .All.Where(incident =>
+                    incident
+                        is { Watching: ExporterPlacement.Central, Also: null, LabelsClash: null, Pages.Length: > 0 }
+                    && incident.Shape(new()).Version == new SimulatorOptions().Version
+                )
+                .ToList();
+            var first = Matrix.PageNames.Select(page => plain.Find(incident => incident.Pages.Contains(page)));
+            return
+            [
+                .. from incident in first
+                    .OfType<AlertIncident>()
+                    .Union(plain.Where(incident => incident.Cause.Length > 0))
+                from version in (ServerVersion[])
+                    [ServerVersion.V33, ServerVersion.V35, ServerVersion.V36, ServerVersion.Master]
+                // v3.3 has no metrics of its disks.
+                where version != ServerVersion.V33 || !incident.Pages.Contains("DiskHung")
+                select (incident.Name, version),
+            ];
+        }
+    }
+
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
+    [MemberData(nameof(PagesOfVersions))]
+    public void AnIncidentPagesAlikeOnEachVersion(string name, ServerVersion version)
+    {
+        var incident = Incidents.Named(name);
+
+        var series = IncidentRun.Play(
+            incident with
+            {
+                Shape = options => incident.Shape(options) with { Version = version },
+            }
+        );
+
+        Assert.Equal(incident.Pages, series.Evaluate(Matrix.Rules).PageNames);
+    }
 }

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Polling;
 /// <summary>Which evidence blames a disk, and which clears it.</summary>
 public sealed class DiskVerdictTests : SimulatedPolling
 {
-    public static TheoryData<ServerVersion> Versions => [ServerVersion.V35, ServerVersion.Master];
+    public static TheoryData<ServerVersion> Versions => [ServerVersion.V35, ServerVersion.Master2025];
 
     [Theory]
     [MemberData(nameof(Versions))]
@@ -18,9 +18,9 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData(ServerVersion.V35, 1, "has 1 bad shard", null)]
-    [InlineData(ServerVersion.Master, 999, "has 999 bad shards", null)]
+    [InlineData(ServerVersion.Master2025, 999, "has 999 bad shards", null)]
     [InlineData(ServerVersion.V35, 1000, "corrupts data", 0)]
-    [InlineData(ServerVersion.Master, 1000, "corrupts data", 0)]
+    [InlineData(ServerVersion.Master2025, 1000, "corrupts data", 0)]
     public void OnlyWidespreadDamageCountsAgainstParity(ServerVersion version, int shards, string words, int? left)
     {
         Start(new() { Version = version });
@@ -64,15 +64,15 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData(ServerVersion.V35, "process 2 nometrics", "HTTP 500")]
-    [InlineData(ServerVersion.Master, "process 2 nometrics", "HTTP 500", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.Master2025, "process 2 nometrics", "HTTP 500", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(
-        ServerVersion.Master,
+        ServerVersion.Master2025,
         "process 2 signin",
         "has no counters of the disk",
         Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
-        ServerVersion.Master,
+        ServerVersion.Master2025,
         "firewall reject",
         "its blobnode does not respond",
         Traits = [Tier.Name, Tier.Sweeps]
@@ -117,9 +117,9 @@ public sealed class DiskVerdictTests : SimulatedPolling
 
     [Theory]
     [InlineData(ServerVersion.V35, "host 2 off", "host 2 on")]
-    [InlineData(ServerVersion.Master, "host 2 off", "host 2 on", Traits = [Tier.Name, Tier.Sweeps])]
-    [InlineData(ServerVersion.Master, "inspect 5 reset", "inspect 5 reset", Traits = [Tier.Name, Tier.Sweeps])]
-    [InlineData(ServerVersion.Master, "kill 1", "kill 2", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.Master2025, "host 2 off", "host 2 on", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.Master2025, "inspect 5 reset", "inspect 5 reset", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.Master2025, "kill 1", "kill 2", Traits = [Tier.Name, Tier.Sweeps])]
     public void CorruptionOutlastsItsCounterAndTheDiskList(ServerVersion version, string first, string second)
     {
         Start(new() { Version = version });
@@ -293,4 +293,43 @@ public sealed class DiskVerdictTests : SimulatedPolling
         string.Join(';', Cluster.GetDisksOfVolume(1).Take(6).Select(disk => $"inspect {disk} {result}"));
 
     private string Describe(ConditionKind kind) => Analysis.Describe(Analysis.Diagnosis.FindHolding(kind).First());
+
+    [Fact]
+    public void BadShardsThatOnlyReadsHaveFoundAreCounted()
+    {
+        Start(new() { Version = ServerVersion.Master });
+
+        Play("inspect 5 tracked 353", seconds: 70);
+
+        Assert.Contains("has 353 bad shards", Describe(ConditionKind.DiskCorrupt), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void ShardsThatWereRebuiltInPlaceClearTheDisk()
+    {
+        Start(new() { Version = ServerVersion.Master });
+        Play("inspect 5 bad 1185", seconds: 70);
+        Play("host 2 off", seconds: 5);
+        Play("host 2 on", seconds: 70);
+        Assert.Equal(5, Risk.Worst?.Left);
+
+        Play("inspect 5 tracked 0", seconds: 70);
+
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.DiskCorrupt));
+        Assert.Null(Risk.Worst);
+    }
+
+    [Theory]
+    [InlineData(ServerVersion.V36)]
+    [InlineData(ServerVersion.MasterJune2026)]
+    public void ARestartClearsNoDiskIfTheBlobnodeForgetsItsCount(ServerVersion version)
+    {
+        Start(new() { Version = version });
+        Play("inspect 5 bad 1185", seconds: 70);
+
+        Play("host 2 off", seconds: 5);
+        Play("host 2 on", seconds: 140);
+
+        Assert.True(Analysis.Diagnosis.Holds(ConditionKind.DiskCorrupt));
+    }
 }

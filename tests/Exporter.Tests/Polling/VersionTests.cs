@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
 using ClustermgrSimulator;
@@ -52,8 +53,8 @@ public sealed class VersionTests : SimulatedPolling
     [Theory]
     [InlineData(ServerVersion.V350, false)]
     [InlineData(ServerVersion.V35, false)]
-    [InlineData(ServerVersion.Master, true)]
-    [InlineData(ServerVersion.Master2026, true)]
+    [InlineData(ServerVersion.Master2025, true)]
+    [InlineData(ServerVersion.MasterJune2026, true)]
     public void HungMetadataIsNamedOnlyIfTheBlobnodeRefusesWrites(ServerVersion version, bool isNamed)
     {
         Start(new() { Version = version });
@@ -66,7 +67,7 @@ public sealed class VersionTests : SimulatedPolling
     [Fact]
     public void ABlobnodeThatMovedLeavesNoDeadHostAndNoLostUnit()
     {
-        Start(new() { Version = ServerVersion.Master2026 }, scans: true);
+        Start(new() { Version = ServerVersion.MasterJune2026 }, scans: true);
 
         Cluster.MoveBlobnode(OldAddress, "http://10.1.0.99:8889");
         Polled.Run(100);
@@ -82,7 +83,7 @@ public sealed class VersionTests : SimulatedPolling
     public void TheUnitsOfABlobnodeThatMovedCountForItsNewAddress()
     {
         var fixture = new StatusCliFixture();
-        using var cluster = new SimulatedCluster(new() { Version = ServerVersion.Master2026 }, fixture.Clock);
+        using var cluster = new SimulatedCluster(new() { Version = ServerVersion.MasterJune2026 }, fixture.Clock);
         var before = Remove("10.1.0.2");
 
         cluster.MoveBlobnode(OldAddress, "http://10.1.0.99:8889");
@@ -124,7 +125,7 @@ public sealed class VersionTests : SimulatedPolling
     [Fact]
     public void AReadOnlyClusterGetsAdviceForTheKeyAndForTheFiles()
     {
-        Start(new() { Version = ServerVersion.Master2026 });
+        Start(new() { Version = ServerVersion.MasterJune2026 });
 
         Play("switch cluster_readonly true", seconds: 30);
 
@@ -174,5 +175,33 @@ public sealed class VersionTests : SimulatedPolling
 
         static string Empty(int id) =>
             $$"""{"disk_id":{{id}},"host":"http://10.1.0.1:8889","path":"/d","idc":"z0","readonly":false,"free_chunk_cnt":9,"used_chunk_cnt":0}""";
+    }
+
+    [Fact]
+    public void AMissingFieldIsNamedInTheTicket()
+    {
+        Start(new() { Version = ServerVersion.V36 });
+        using var client = new HttpClient(new SimulatorHandler([Cluster], Clock));
+        Network.Intercept = (request, ct) =>
+            request.RequestUri is { AbsolutePath: "/stat", Port: 9998 } url ? AskAsync(url, ct) : null;
+
+        Polled.Run(10);
+
+        Assert.All(Analysis.FindAlerts(), alert =>
+            Assert.EndsWith(
+                "lack required fields: space_stat.free_space, shard_node_space_stat.free_space.",
+                alert.Sentence,
+                StringComparison.Ordinal
+            )
+        );
+        Assert.Equal(3, Analysis.FindAlerts().Length);
+
+        async Task<HttpResponseMessage> AskAsync(Uri url, CancellationToken ct) =>
+            new()
+            {
+                Content = new StringContent(
+                    Regex.Replace(await client.GetStringAsync(url, ct), "\"free_space\":\\d+,", "")
+                ),
+            };
     }
 }

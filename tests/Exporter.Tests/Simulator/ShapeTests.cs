@@ -4,7 +4,7 @@ namespace ClustermgrExporter.Tests.Simulator;
 public sealed class ShapeTests
 {
     [Theory]
-    [InlineData("healthy", ServerVersion.Master, 3ul)]
+    [InlineData("healthy", ServerVersion.Master2025, 3ul)]
     [InlineData("v3.5-healthy", ServerVersion.V35, 2ul)]
     [InlineData("v3.3-auth-leader-killed", ServerVersion.V33, 2ul)]
     public async Task SimulatedResponsesHaveTheSameJsonStructureAsRecordedOnes(

@@ -14,7 +14,7 @@ internal sealed class SimulatorIncident(string recording)
     /// recorded.</summary>
     public double DiskTolerance { get; init; } = 11;
 
-    public ServerVersion Version { get; init; } = ServerVersion.Master;
+    public ServerVersion Version { get; init; } = ServerVersion.Master2025;
 
     public string? Secret { get; init; }
 
@@ -125,6 +125,6 @@ internal sealed class SimulatorIncident(string recording)
             return [];
         }
         SimulatedService[] blobnode = [new("BLOBNODE", Host, "z0")];
-        return Version == ServerVersion.Master ? [.. blobnode, new("WORKER", Host, "z0")] : blobnode;
+        return Version == ServerVersion.Master2025 ? [.. blobnode, new("WORKER", Host, "z0")] : blobnode;
     }
 }

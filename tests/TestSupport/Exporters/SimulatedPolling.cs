@@ -20,6 +20,7 @@ public abstract class SimulatedPolling : IDisposable
     private protected void Start(
         SimulatorOptions options,
         bool scans = false,
+        bool access = false,
         Func<string, string?>? instead = null,
         Action<SimulatedCluster>? prepare = null,
         Func<HttpMessageHandler, HttpMessageHandler>? proxy = null
@@ -38,6 +39,7 @@ public abstract class SimulatedPolling : IDisposable
                     StatusCliFixture.Config(Cluster) with
                     {
                         Proxy = proxy is null ? null : new(ForwardProxy.Url),
+                        Access = access ? [new("http://10.4.0.1:9500"), new("http://10.4.1.1:9500")] : [],
                     },
                 ],
                 VolumeScanInterval = TimeSpan.FromMinutes(scans ? 1 : 0),

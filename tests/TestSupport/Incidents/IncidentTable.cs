@@ -109,6 +109,7 @@ internal static class IncidentTable
                         RefreshInterval = TimeSpan.FromSeconds(10),
                     },
             },
+            "own-mode" => incident with { Shape = options => shape(options) with { HasOwnCodeMode = true } },
             "hosts" => Shaped((options, count) => options with { BlobnodesPerIdc = count }),
             "disks" => Shaped((options, count) => options with { DisksPerBlobnode = count }),
             "shardnodes" => Shaped((options, count) => options with { ShardnodesPerIdc = count }),

@@ -3,6 +3,7 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
+using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Clients;
@@ -25,6 +26,11 @@ public sealed record ClientAnalysis(
     (ClientAnswer? Writes, ClientAnswer? Reads) Latest
 )
 {
+    private static readonly TimeSpan PunishmentLasts = TimeSpan.FromMinutes(2);
+
+    /// <summary>Requests that a proxy has missed still time out for a while after its return.</summary>
+    private static readonly TimeSpan ProxyIsBackWithin = TimeSpan.FromSeconds(30);
+
     public MemberAnalysis Raft => Storage.Raft;
 
     /// <summary>Whether nothing stands in the way of clients, by the newest reading.</summary>
@@ -44,10 +50,12 @@ public sealed record ClientAnalysis(
     /// <summary>Whether the proxies cannot write to Kafka, by the canaries or by the messages of real clients; null if
     /// neither can tell. A dead proxy loses messages too, so failing writes leave the question open.</summary>
     public bool? IsKafkaUnavailable =>
-        Requests.Counted.Any(LosesMessages) ? true
+        Requests.Counted.Any(LosesMessages) || DoesKafkaBlockProxies ? true
         : !Snapshot.Canaries.IsEmpty ? Snapshot.DoCanaryDeletionsFail
         : Requests.Writes.Fails ? null
         : false;
+
+    public bool DoesKafkaBlockProxies => Requests.Counted.Any(WaitsForKafka);
 
     /// <summary>The access services that fail by their own fault. One also fails alone if its IDC lacks a proxy, or if
     /// its proxy's volumes are on faulty disks; in the second case it can still read.</summary>
@@ -57,6 +65,7 @@ public sealed record ClientAnalysis(
             (Requests.FailsAllWrites(access) || Requests.FailsAlone(access))
             && !Services.FindIdcsWithoutProxy().Any()
             && !Requests.Dead.Contains(access.Name)
+            && !WaitsForKafka(access)
         where
             Requests.GetVerdicts(access).Reads.Answer == ClientCan.No
             || (
@@ -117,6 +126,17 @@ public sealed record ClientAnalysis(
             where access is { IsCanary: false, ReadFailure: null, Window.Samples.IsEmpty: false }
             select access.Name,
         ];
+
+    /// <summary>Deletions that wait for a hung Kafka time out, and the access service punishes the proxy for that. On
+    /// master, it then gets no volumes from that proxy either.</summary>
+    private bool WaitsForKafka(AccessRecord access) =>
+        access.RejectedDeletions?.Lasts(Snapshot.At) is true
+        && access.PunishedAt.Where(proxy => Snapshot.At - proxy.Value < PunishmentLasts).ToList() is [_, ..] punished
+        && punished.TrueForAll(proxy =>
+            Services.Hosts.Find(proxy.Key)
+                is { Liveness: Liveness.Healthy, Probes: { Last: ProbeOutcome.Answers } probes }
+            && proxy.Value - probes.Since >= ProxyIsBackWithin
+        );
 
     /// <summary>Without writes, only the probes tell whether a proxy was down.</summary>
     private bool LosesMessages(AccessRecord access) =>

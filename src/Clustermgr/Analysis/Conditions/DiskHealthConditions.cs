@@ -141,11 +141,16 @@ internal static class DiskHealthConditions
         var broken = DiskFacts.GetBroken(analysis).ToList();
         var waitingHung = recent.Count(disk => disk.State == DiskState.Broken && WasHung(analysis, disk));
         return ConditionKind.DiskBroken.Decide(
-            witnessed.Count > 0 || broken.Sum(row => (double)row.Disks) > waitingHung,
+            witnessed.Count > 0
+                || analysis.Health.Unidentified.Any()
+                || broken.Sum(row => (double)row.Disks) > waitingHung,
             isKnown: analysis.Statistics is not null && disks.ReadAt is not null && open.Count == 0,
             () =>
                 [
                     .. Describe(witnessed.Select(record => record.Disk), "has failed"),
+                    .. analysis
+                        .Health.Unidentified.Take(Finding.MaxNames)
+                        .Select(held => $"{held.Host} has {Pluralizer.Count(held.Count, "failing disk")}."),
                     .. broken.Select(row =>
                         $"Waiting for repair: {Pluralizer.Count(row.Disks, $"{row.Type} disk")} in {row.Idc}."
                     ),

@@ -16,8 +16,8 @@ internal sealed class DiskCounts(ClusterSnapshot snapshot, SilentDisks silent)
         }
 
         // CubeFS v3.5.1 to v3.5.3 omit dropping, repaired and dropped disks from /stat until the member restarts.
-        // Only these releases have both camel-case field names and readonly_space.
-        var omitsDisks = stat.Dialect == Dialect.CamelCase && space.Readonly is not null;
+        // Only these releases have readonly_space, but no section for shardnodes.
+        var omitsDisks = stat.Shardnodes is null && space.Readonly is not null;
         return stat with { Blobnodes = space with { Idcs = [.. space.Idcs.Select(idc => Update(idc, omitsDisks))] } };
     }
 

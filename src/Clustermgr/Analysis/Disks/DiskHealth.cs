@@ -3,7 +3,7 @@ namespace Clustermgr.Analysis.Disks;
 /// <summary>The measured health of a disk, worst first. docs/alerting-reference.md explains the thresholds.</summary>
 public enum DiskHealth
 {
-    /// <summary>The blobnode or clustermgr reports the disk as broken, in repair or repaired.</summary>
+    /// <summary>The blobnode or clustermgr reports the disk as failing, broken, in repair or repaired.</summary>
     Failed,
     Hung,
 

@@ -13,6 +13,7 @@ public sealed class DiskHealths
     private const double MaxSlowShare = 0.2;
 
     private readonly ClusterSnapshot _snapshot;
+    private readonly ImmutableArray<HeldBackDisks> _heldBack;
     private readonly Lazy<Dictionary<int, IoWindow>> _medians;
 
     internal DiskHealths(ClusterSnapshot snapshot)
@@ -27,6 +28,17 @@ public sealed class DiskHealths
                 new(disk.Id, host.Url, disk.Path, host.Idc, "", disk.IsReadonly),
                 DiskHealth.Failed
             );
+        _heldBack =
+        [
+            .. from held in snapshot.DiskIo.HeldBack.Values
+            let left = held.Without(snapshot.Disks)
+            where left.Count > 0 && IsInService(held.Host)
+            orderby held.Host
+            select left,
+        ];
+        var failing = _heldBack
+            .Where(held => held.AreIdentified)
+            .SelectMany(held => held.Candidates, (_, disk) => new UnhealthyDisk(disk, DiskHealth.Failed));
         var measured = (
             from entry in FindMeasured(DiskHealthRules.MayBeUnhealthy)
             where !IsStoredHang(entry.Io)
@@ -40,6 +52,7 @@ public sealed class DiskHealths
         Unhealthy =
         [
             .. reported
+                .Concat(failing)
                 .Concat(measured.Where(disk => !(isCommon && disk.Health == DiskHealth.Slow)))
                 .DistinctBy(disk => disk.Disk.Id)
                 .OrderBy(disk => (disk.Health, disk.Disk.Id)),
@@ -48,6 +61,9 @@ public sealed class DiskHealths
 
     /// <summary>The unhealthy disks that clustermgr still lists as normal, worst first.</summary>
     public ImmutableArray<UnhealthyDisk> Unhealthy { get; }
+
+    /// <summary>The hosts that hold back failing disks, without the exporter knowing which.</summary>
+    public IEnumerable<HeldBackDisks> Unidentified => _heldBack.Where(held => !held.AreIdentified);
 
     /// <summary>Whether no disk is hung yet, but one has completed no operation in several samples.</summary>
     public bool IsHangPending => !Get(DiskHealth.Hung).Any() && FindMeasured(DiskHealthRules.IsStalled).Any();
@@ -84,6 +100,9 @@ public sealed class DiskHealths
     public IEnumerable<DiskReading> Get(DiskHealth health) =>
         Unhealthy.Where(disk => disk.Health == health).Select(disk => disk.Disk);
 
+    /// <summary>Whether the disk is, or may be, a failing one that its blobnode does not mark as broken yet.</summary>
+    public bool MayBeHeldBack(ulong disk) => _heldBack.Any(held => held.Candidates.Any(other => other.Id == disk));
+
     public DiskDamage? GetDamage(DiskReading disk) => _snapshot.DiskIo.Find(disk.Host, disk.Id)?.Damage;
 
     /// <summary>Says since when and why a disk is unmeasured; null while its counters can be read.</summary>
@@ -105,7 +124,8 @@ public sealed class DiskHealths
         var io = _snapshot.DiskIo.Find(host, disk.Id);
         var health = _snapshot.Disks.HasLeftService(disk.Id)
             ? DiskHealth.Failed
-            : Unhealthy.FirstOrDefault(other => other.Disk.Id == disk.Id)?.Health ?? DiskHealthRules.Decide(io, null);
+            : Unhealthy.FirstOrDefault(other => other.Disk.Id == disk.Id)?.Health
+                ?? (MayBeHeldBack(disk.Id) ? DiskHealth.Unmeasured : DiskHealthRules.Decide(io, null));
         var last = health is DiskHealth.Failed or DiskHealth.Hung || io?.ReadFailure is not null ? null : io?.Last;
         var peers = last is null ? null : FindPeers(disk);
         return new(
@@ -153,8 +173,11 @@ public sealed class DiskHealths
         _medians.Value.TryGetValue(GetSizeClass(disk), out var peers) ? peers : null;
 
     private int CountActive() =>
-        FindMeasured(io => io.Last is not null)
+        FindMeasured(io => io.Last is not null && !MayBeHeldBack(io.Id))
             .Count(entry => Unhealthy.IsDefault || !Unhealthy.Any(disk => disk.Disk.Id == entry.Disk.Id));
+
+    /// <summary>False once a blobnode has no normal disk left, as after its removal.</summary>
+    private bool IsInService(string host) => _snapshot.LastHostChunks?.GetDisks(host).IsEmpty is not true;
 
     private int CountInService(string host) =>
         _snapshot.HostChunks!.GetDisks(host).Count(disk => !_snapshot.Disks.HasLeftService(disk.Id));

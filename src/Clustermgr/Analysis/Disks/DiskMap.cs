@@ -72,6 +72,13 @@ public sealed class DiskMap
             }
         }
 
+        foreach (var held in analysis.Health.Unidentified)
+        {
+            foreach (var disk in held.Candidates.Where(disk => _disks.GetValueOrDefault(disk.Id) != UnitState.Lost))
+            {
+                _unavailable[disk.Id] = new(disk.Idc, [], (held.Host, held.Count));
+            }
+        }
         UnknownReason = FindDoubt(analysis);
         IsCertain = UnknownReason is null && !analysis.IsExpiryInDoubt;
 
@@ -126,6 +133,7 @@ public sealed class DiskMap
             analysis.Statistics?.Blobnodes is not { } statistics
             || !snapshot.Disks.IsWhole(DiskState.Broken)
             || !snapshot.Disks.IsWhole(DiskState.Repairing)
+            || analysis.Health.Unidentified.Any(held => held.Candidates.IsEmpty)
             || failed.Exists(host => snapshot.HostChunks?.Knows(host.Idc) is not true)
         )
         {

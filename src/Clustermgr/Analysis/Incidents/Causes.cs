@@ -239,6 +239,13 @@ internal static class Causes
             FixedWhen = Messages.FixedProxyAnswers,
             IsProbed = true,
         },
+        new("kafka_away", StorageCauses.FindHungKafka, [DeletionsFail, .. OfClients])
+        {
+            Impact = Impact.SomeClients,
+            Obstacles = Unexplained,
+            Never = Messages.NeverRestartWithoutKafka,
+            FixedWhen = Messages.FixedWritesAndReads,
+        },
         new("kafka_away", StorageCauses.FindKafkaAway, [DeletionsFail])
         {
             Impact = Impact.LessRedundancy,

@@ -81,23 +81,38 @@ internal static class DiskCauses
             .Concat(DiskHealthConditions.FindRecentFailures(analysis.Snapshot))
             .OrderBy(record => record.State)
             .ToList();
-        if (failed.Count == 0)
+        var hosts = analysis.Storage.Health.Unidentified.ToList();
+        if (failed.Count + hosts.Count == 0)
         {
             return analysis.Holds(ConditionKind.DiskBroken)
-                ? [new(Messages.SomeDisksBroken, RemediationStep.Wait(Messages.WaitForRepair))]
+                ? [new(Messages.SomeDisksBroken, AwaitScheduler(analysis, Messages.WaitForRepair))]
                 : [];
         }
-
         return
         [
-            DescribeFailure(analysis.Storage, failed[0], failed.Count) with
+            (
+                failed is [var first, ..]
+                    ? DescribeFailure(analysis, first, failed.Count + hosts.Sum(held => held.Count))
+                    : DescribeHost(hosts[0])
+            ) with
             {
                 Narrow = subject =>
                     failed.Find(record => $"{record.Disk.Id}" == subject.Disk) is { } own
-                        ? DescribeFailure(analysis.Storage, own, 1)
-                        : null,
+                        ? DescribeFailure(analysis, own, 1)
+                    : subject.Disk.Length == 0 && hosts.Find(held => held.Host == subject.Host) is { } host
+                        ? DescribeHost(host)
+                    : null,
             },
         ];
+
+        Fault DescribeHost(HeldBackDisks held) =>
+            new(
+                Messages.HostHoldsBack(held.HostName, held.Count),
+                AwaitScheduler(analysis, Messages.WaitForOtherRepairs)
+            )
+            {
+                Never = Messages.NeverSetHeldBackBroken,
+            };
     }
 
     /// <summary>Creates a fault whose title gives up the directories of the path, and then the path, to keep the
@@ -112,26 +127,35 @@ internal static class DiskCauses
             ],
         };
 
-    private static Fault DescribeFailure(DiskAnalysis analysis, DiskRecord record, int count)
+    /// <summary>Waiting helps only while the leading scheduler runs.</summary>
+    private static ImmutableArray<RemediationStep> AwaitScheduler(ConditionAnalysis analysis, Message reason) =>
+        RepairCauses.FindDeadScheduler(analysis).FirstOrDefault()?.Remediation ?? [RemediationStep.Wait(reason)];
+
+    private static Fault DescribeFailure(ConditionAnalysis analysis, DiskRecord record, int count)
     {
         var (disk, state, _) = record;
+        var isHeldBack = analysis.Storage.Health.MayBeHeldBack(disk.Id);
         Func<ulong, Message, Message> describe = state switch
         {
             DiskState.Repairing => Messages.DiskInRepair,
             DiskState.Repaired => Messages.DiskRepaired,
             DiskState.Dropping => Messages.DiskFailedInDrop,
+            _ when isHeldBack => Messages.DiskHeldBack,
             _ => Messages.DiskBroken,
         };
         var isOff = analysis.Snapshot.Switches.Any(entry =>
             entry.Key == record.Task && entry.State is not (SwitchState.Enabled or SwitchState.Unknown)
         );
-        var next = isOff
-            ? new(RemediationAction.EnableSwitch, record.Task)
-            : RemediationStep.Wait(record.IsDropping ? Messages.WaitForDrop : Messages.WaitForRepair);
+        var reason =
+            isHeldBack ? Messages.WaitForOtherRepairs
+            : record.IsDropping ? Messages.WaitForDrop
+            : Messages.WaitForRepair;
+        var next = isOff ? [new(RemediationAction.EnableSwitch, record.Task)] : AwaitScheduler(analysis, reason);
         var replace = Step(RemediationAction.FollowRepair, disk);
         return Locate(disk.Path, disk.HostName, place => AndOthers(describe(disk.Id, place), count)) with
         {
-            Remediation = record.IsRepaired ? [replace with { IsAfterRepair = true }] : [next, replace],
+            Remediation = record.IsRepaired ? [replace with { IsAfterRepair = true }] : [.. next, replace],
+            Never = isHeldBack ? Messages.NeverSetHeldBackBroken : null,
             IsOver = record.IsRepaired && count == 1,
         };
     }

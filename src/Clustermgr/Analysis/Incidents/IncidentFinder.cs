@@ -2,7 +2,6 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Incidents;
 
@@ -96,11 +95,10 @@ public static class IncidentFinder
         return [.. QuorumAdvice.Apply(found).OrderBy(incident => (incident.IsOver, incident.Impact))];
     }
 
-    /// <summary>The incident of one hung or failed disk. If a larger incident covers the disk, such as a blocked
-    /// repair, its remediation applies.</summary>
-    internal static Incident? FindOfDisk(ConditionAnalysis analysis, Incident? larger, PageKind page, DiskReading disk)
+    /// <summary>The incident of one hung or failed disk, or of the unidentified ones of a host. If a larger incident
+    /// covers them, such as a blocked repair, its remediation applies.</summary>
+    internal static Incident? FindOfDisk(ConditionAnalysis analysis, Incident? larger, PageKind page, Subject subject)
     {
-        var subject = new Subject(Host: disk.Host, Disk: $"{disk.Id}");
         var cause = Causes.All.First(cause => cause.Page == page);
         if (larger?.Page == page && larger.Narrow(subject) is { } narrowed)
         {
@@ -114,7 +112,7 @@ public static class IncidentFinder
         return
             larger is { Fault: not null }
             && larger.Page != page
-            && (larger.Subjects.IsEmpty || larger.Subjects.Contains(disk.Idc))
+            && (larger.Subjects.IsEmpty || larger.Subjects.Contains(subject.Idc))
             ? incident with
             {
                 Cause = larger.Cause,
@@ -124,7 +122,12 @@ public static class IncidentFinder
             : incident;
 
         RemediationStep FollowOwn(RemediationStep step) =>
-            step.Action == RemediationAction.FollowRepair ? step with { Targets = [subject.Disk] } : step;
+            step.Action == RemediationAction.FollowRepair && subject.Disk.Length > 0
+                ? step with
+                {
+                    Targets = [subject.Disk],
+                }
+                : step;
     }
 
     /// <summary>The incident of clients that fail while no cause is blamed, as just after a member has recovered.

@@ -87,6 +87,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.StartScheduler => Messages.StartScheduler(Names),
             RemediationAction.RestartScheduler when Targets.IsEmpty => Messages.RestartLeadingScheduler,
             RemediationAction.RestartScheduler => Messages.RestartScheduler(Names),
+            RemediationAction.StartKafka when MayBeHung => Messages.CheckKafka,
             RemediationAction.StartKafka => Messages.StartKafka,
             RemediationAction.EnableSwitch => Messages.Enable(Names),
             RemediationAction.DisableSwitch => Messages.Disable(Names),

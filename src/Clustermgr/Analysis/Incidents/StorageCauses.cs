@@ -19,6 +19,11 @@ internal static class StorageCauses
             ? [new(Messages.KafkaUnreachable, new RemediationStep(RemediationAction.StartKafka))]
             : [];
 
+    public static IEnumerable<Fault> FindHungKafka(ConditionAnalysis analysis) =>
+        analysis.Clients is { Writes.IsUnexplained: true, DoesKafkaBlockProxies: true }
+            ? [new(Messages.KafkaBlocksProxies, new RemediationStep(RemediationAction.StartKafka) { MayBeHung = true })]
+            : [];
+
     public static IEnumerable<Fault> FindFullDisks(ConditionAnalysis analysis) =>
         analysis.Clients.Writes switch
         {

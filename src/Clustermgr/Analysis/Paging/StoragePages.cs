@@ -102,11 +102,17 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         from same in host.GroupBy(disk =>
             Choose(PageKey.ForDisk(kind, disk), [PageKey.ForDisksOf(kind, host.Key)], _ => isWhole)
         )
+        let first = same.First()
         select candidate with
         {
             Key = same.Key,
             Sentences = same.Count() > 1 ? [$"{same.Count()} disks of this host are affected."] : [],
-            Incident = IncidentFinder.FindOfDisk(analysis, candidate.Incident, kind, same.First()),
+            Incident = IncidentFinder.FindOfDisk(
+                analysis,
+                candidate.Incident,
+                kind,
+                new(Host: first.Host, Idc: first.Idc, Disk: $"{first.Id}")
+            ),
         };
 
     private IEnumerable<PageCandidate> FindBrokenDisks()
@@ -131,6 +137,16 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         [
             .. SplitByDisk(failure, [.. failed.Except(old).Select(record => record.Disk)]),
             .. SplitByDisk(failure with { MayOpen = false }, [.. old.Select(record => record.Disk)]),
+            // Each further disk of a host has a page of its own, so that it notifies again.
+            .. from held in analysis.Storage.Health.Unidentified
+            let subject = new Subject(Host: held.Host, Idc: held.Candidates.FirstOrDefault()?.Idc ?? "")
+            let incident = IncidentFinder.FindOfDisk(analysis, failure.Incident, PageKind.DiskBroken, subject)
+            from ordinal in Enumerable.Range(1, held.Count)
+            select failure with
+            {
+                Key = new(PageKind.DiskBroken, $"failing disk {ordinal} of {held.HostName}", held.Host),
+                Incident = incident,
+            },
             .. from disk in Snapshot.BrokenShardnodeDisks
             select Unlisted(
                 new(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),

@@ -39,7 +39,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
 
     public long UnknownCodeMode =>
         _modes
-            .Where(mode => mode.Key != CodeMode.Unread && CodeMode.Find(mode.Key) is null)
+            .Where(mode => mode.Key != CodeMode.Unread && analysis.Snapshot.CodeModes.FindMode(mode.Key) is null)
             .Sum(mode => mode.Value.Affected);
 
     /// <summary>True when data would be lost, writes would stop, or an alert would page.</summary>
@@ -86,7 +86,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     {
         foreach (var volumes in scan.Counts.GroupBy(count => count.Key.CodeMode))
         {
-            var known = _modes.GetValueOrDefault(volumes.Key, new(CodeMode.GetName(volumes.Key), 0, 0, 0, 0));
+            var known = _modes.GetValueOrDefault(volumes.Key, new(volumes.First().Key.ModeName, 0, 0, 0, 0));
             var writable = volumes.Where(count => count.Key.WritesLeft >= 0);
             _modes[volumes.Key] = known with { WritesStop = writable.Sum(count => count.Value) };
         }

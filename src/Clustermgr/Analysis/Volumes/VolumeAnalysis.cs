@@ -30,6 +30,7 @@ public sealed class VolumeAnalysis(DiskAnalysis storage)
             ? (UnitState.Lost, UnitState.ReadOnly)
             : (UnitState.Doubtful, UnitState.Doubtful);
         var (lost, unwritable, explained) = (default(UnitSet), default(UnitSet), 0);
+        var suspected = ImmutableArray<string>.Empty;
         var isConfirmed = Storage.DiskMap.IsCertain && !volume.Units.IsEmpty;
         foreach (var (position, unit) in volume.Units.Index())
         {
@@ -37,11 +38,19 @@ public sealed class VolumeAnalysis(DiskAnalysis storage)
             explained += state == UnitState.Writable ? 0 : 1;
             isConfirmed &= state != UnitState.Writable || Storage.DiskMap.IsLoaded(unit.DiskId);
             state = isRemoved?.Invoke(unit) is true ? UnitState.Lost : state;
-            lost = state >= lostFrom || Storage.DiskMap.IsLost(unit.DiskId, volume.Id) ? lost.Add(position) : lost;
+            var isLost = state >= lostFrom || Storage.DiskMap.IsLost(unit.DiskId, volume.Id);
+            if (isLost && state < lostFrom && Storage.DiskMap.Unavailable[unit.DiskId].OneOf is { } suspects)
+            {
+                suspected = suspected.Add(suspects.Host);
+                isLost = suspected.Count(host => host == suspects.Host) <= suspects.Count;
+                state = isLost ? UnitState.Lost : state;
+            }
+            lost = isLost ? lost.Add(position) : lost;
             unwritable = state >= unwritableFrom ? unwritable.Add(position) : unwritable;
         }
 
         return VolumeDamage.Create(
+            Snapshot.CodeModes,
             volume.CodeMode,
             lost,
             unwritable,

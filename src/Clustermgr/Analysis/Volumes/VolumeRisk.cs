@@ -18,6 +18,11 @@ public sealed record VolumeRisk(
     Message? UnknownReason
 )
 {
+    /// <summary>Whether the real loss may be smaller, because a fact is missing.</summary>
+    public bool IsBound => Worst?.IsWorstCase is true || HasSuspects;
+
+    private bool HasSuspects => Disks.Values.Any(disk => disk.OneOf is not null);
+
     /// <summary>Whether some volume has used up half of its parity.</summary>
     public bool IsHigh => Losses.Any(loss => loss.Mode.IsHalfLost(loss.Lost));
 
@@ -92,13 +97,14 @@ public sealed record VolumeRisk(
             _ when isRepairing && step > 1 => Messages.UpToVolumes((worst.Volumes + step - 1) / step * step),
             _ => Messages.NVolumes(worst.Volumes),
         };
-        return worst.Left switch
+        var text = worst.Left switch
         {
             < 0 => Messages.WorstUnreadable(volumes),
             0 => Messages.WorstHasNoParity(volumes),
             1 => Messages.WorstCanLoseOne(volumes),
             var left => Messages.WorstCanLose(left, volumes),
         };
+        return HasSuspects ? Messages.Sentences(text, Messages.AssumesWorstDisks) : text;
     }
 
     /// <summary>Estimates the loss, including IDCs whose units were not listed: in a dead IDC all units are lost, in

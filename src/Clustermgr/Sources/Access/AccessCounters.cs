@@ -14,9 +14,18 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     private const int Limited = 552,
         Oversized = 553;
 
+    /// <summary>The status of a deletion that failed for some of its locations.</summary>
+    private const int PartlyDeleted = 226;
+
     /// <summary>The failures are this cluster's deletions that did not reach Kafka. The successes may be another
     /// cluster's.</summary>
     public RequestCount Deletions { get; init; }
+
+    /// <summary>The deletions that clients saw fail, for any reason.</summary>
+    public long RejectedDeletions { get; init; }
+
+    /// <summary>How often each proxy was punished for a failed request, by URL.</summary>
+    public ImmutableDictionary<string, long> Punishments { get; init; } = [];
 
     /// <summary>The messages that ask for the repair of a shard which a write or a read has missed.</summary>
     public RequestCount RepairMessages { get; init; }
@@ -42,6 +51,7 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
         var (hasSuccesses, hidesApi) = (false, false);
         var (deletions, repairs) = (default(RequestCount), default(RequestCount));
         var (bytes, timeouts) = (0L, ImmutableDictionary<string, long>.Empty);
+        var (rejected, punishments) = (0L, ImmutableDictionary<string, long>.Empty);
         await ReadAsync(body, MaxBytes, Parse, ct);
         return new(writes, reads, cutShort, startedAt)
         {
@@ -51,6 +61,8 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
             RepairMessages = repairs,
             WrittenBytes = bytes,
             Timeouts = timeouts,
+            RejectedDeletions = rejected,
+            Punishments = punishments,
         };
 
         void Parse(ReadOnlySpan<byte> line)
@@ -69,6 +81,7 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
                 reads = api.EndsWith("access.get"u8) ? reads.Add(responses) : reads;
                 deletions =
                     api.EndsWith("access.delete"u8) && responses.Status == 200 ? deletions.Add(responses) : deletions;
+                rejected += api.EndsWith("access.delete"u8) && responses.Status == PartlyDeleted ? responses.Count : 0;
             }
 
             if (
@@ -113,15 +126,14 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
                     reason.SequenceEqual("failed"u8) ? new RequestCount(-count, count) : new RequestCount(count, 0)
                 );
             }
-            if (
-                action.SequenceEqual("punish"u8)
-                && reason.SequenceEqual("Timeout"u8)
-                && !isOfProxy
-                && timeouts.Count < Thresholds.MaxHosts
-            )
+            if (action.SequenceEqual("punish"u8) && (isOfProxy || reason.SequenceEqual("Timeout"u8)))
             {
+                ref var byHost = ref isOfProxy ? ref punishments : ref timeouts;
                 var host = Encoding.UTF8.GetString(FindLabel(line, "host=\""u8));
-                timeouts = timeouts.SetItem(host, timeouts.GetValueOrDefault(host) + count);
+                byHost =
+                    byHost.Count < Thresholds.MaxHosts
+                        ? byHost.SetItem(host, byHost.GetValueOrDefault(host) + count)
+                        : byHost;
             }
         }
     }

@@ -43,6 +43,13 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>Null while repair messages reach Kafka.</summary>
     public MessageLoss? LostRepairs { get; private init; }
 
+    /// <summary>Null while clients' deletions succeed. Unlike the lost ones, these count while writes fail
+    /// too.</summary>
+    public MessageLoss? RejectedDeletions { get; private init; }
+
+    /// <summary>When the service last punished each proxy, by URL.</summary>
+    public ImmutableDictionary<string, DateTimeOffset> PunishedAt { get; private init; } = [];
+
     public RepairDemand Repairs { get; private init; } = RepairDemand.None;
 
     /// <summary>Null until a success was counted, or one process was read twice.</summary>
@@ -96,6 +103,20 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
         {
             CountsSuccesses = counters.HasSuccesses,
             Repairs = Repairs.Add(before, counters, at, at - ReadAt),
+            RejectedDeletions = MessageLoss.Advance(
+                RejectedDeletions,
+                new(
+                    counters.Deletions.Succeeded - before.Deletions.Succeeded,
+                    counters.RejectedDeletions - before.RejectedDeletions
+                ),
+                writes: default,
+                at
+            ),
+            PunishedAt = PunishedAt.SetItems(
+                from proxy in counters.Punishments
+                where proxy.Value > before.Punishments.GetValueOrDefault(proxy.Key)
+                select KeyValuePair.Create(proxy.Key, at)
+            ),
             LostDeletions = MessageLoss.Advance(LostDeletions, counters.Deletions.Since(before.Deletions), writes, at),
             LostRepairs = MessageLoss.Advance(
                 LostRepairs,

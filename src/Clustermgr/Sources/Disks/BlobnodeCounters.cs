@@ -5,6 +5,9 @@ public sealed record BlobnodeCounters(Dictionary<ulong, DiskCounters> Disks, Req
 {
     public long StoredShards { get; init; }
 
+    /// <inheritdoc cref="HeldBackDisks"/>
+    public int HeldBackDisks { get; init; }
+
     /// <summary>The start of the process, in Unix seconds; 0 if it is not reported.</summary>
     public double StartedAt { get; init; }
 }

@@ -2,7 +2,7 @@ namespace Clustermgr.Sources.Disks;
 
 public sealed class DiskCounters
 {
-    /// <summary>The read pool, the write pool, and the sum of the rest: CubeFS master adds pools for background work
+    /// <summary>The read pool, the write pool, and the sum of the rest: newer versions add pools for background work
     /// and deletions.</summary>
     public PoolCounters[] Pools { get; } = new PoolCounters[3];
 
@@ -12,7 +12,15 @@ public sealed class DiskCounters
     /// <summary>Corrupt shards found in the current round of data inspection. A shard may be counted twice.</summary>
     public long BadShards { get; set; }
 
-    /// <summary>The volumes of the bad shards, which only CubeFS v3.4 and v3.5 report.</summary>
+    /// <summary>The sum of the counts that the blobnode reports for single units. Clients' reads raise only
+    /// these.</summary>
+    public long BadShardsOfUnits { get; set; }
+
+    /// <summary>The current number of bad shards, from a blobnode that keeps it across restarts; otherwise
+    /// null.</summary>
+    public long? StoredBadShards { get; set; }
+
+    /// <summary>The volumes of the bad shards; empty if the blobnode does not name them.</summary>
     public HashSet<uint> DamagedVolumes { get; } = [];
 
     /// <summary>The first few bad shards, if the blobnode names them.</summary>

@@ -1,7 +1,7 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The most bad shards that a blobnode has reported for a disk. The blobnode forgets them when it restarts,
-/// and on master with each round of its inspection.</summary>
+/// <summary>The bad shards of a disk. Before December 2026, a blobnode forgets them when it restarts or begins a new
+/// inspection, so the highest count that it has reported stays.</summary>
 /// <param name="Volumes">The volumes of the bad shards; empty if the blobnode does not name them.</param>
 public sealed record DiskDamage(long BadShards, ImmutableHashSet<uint> Volumes, DateTimeOffset ReportedAt)
 {
@@ -15,6 +15,12 @@ public sealed record DiskDamage(long BadShards, ImmutableHashSet<uint> Volumes, 
 
     internal static DiskDamage? Add(DiskDamage? known, DiskCounters counters, DateTimeOffset at)
     {
+        if (counters.StoredBadShards is { } stored)
+        {
+            return stored == 0
+                ? null
+                : new(stored, [.. counters.DamagedVolumes], at) { DiskCreatedAt = known?.DiskCreatedAt };
+        }
         if (known is null || at - known.ReportedAt > Retention)
         {
             return counters.BadShards == 0 ? null : new(counters.BadShards, [.. counters.DamagedVolumes], at);

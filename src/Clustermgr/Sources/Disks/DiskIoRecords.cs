@@ -11,6 +11,9 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
     /// <summary>The shard requests of each blobnode whose counters can be read.</summary>
     public ImmutableDictionary<string, ShardRequests> Shards { get; init; } = [];
 
+    /// <summary>By the URL of their blobnode. An entry stays while the blobnode cannot be read.</summary>
+    public ImmutableDictionary<string, HeldBackDisks> HeldBack { get; init; } = [];
+
     /// <param name="kept">The records of disks that stay as they are.</param>
     public DiskIoRecords Add(string host, BlobnodeCounters counters, DateTimeOffset at, ImmutableArray<DiskIo> kept) =>
         Add(host, counters.Disks, at, kept) with
@@ -34,7 +37,7 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
             .Keys.Union(damaged)
             .Except(kept.Select(io => io.Id))
             .Select(id => DiskIo.Add(Find(host, id), id, counters.GetValueOrDefault(id) ?? new(), at));
-        return new(ByHost.SetItem(host, [.. disks, .. kept]), BeganAt ?? at);
+        return this with { ByHost = ByHost.SetItem(host, [.. disks, .. kept]), BeganAt = BeganAt ?? at };
     }
 
     /// <summary>Adds what another process has measured, unless the disk is known already.</summary>

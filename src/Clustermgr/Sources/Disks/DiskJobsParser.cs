@@ -3,7 +3,7 @@ using Clustermgr.Parsing;
 namespace Clustermgr.Sources.Disks;
 
 /// <summary>Parses the scheduler's jobs for a disk from /kv/list: {kvs:[{key, value}]}. Each value is a base64-encoded
-/// job. On CubeFS master, the job is wrapped in the base64 "data" field of another object.</summary>
+/// job. From CubeFS v3.6.0 on, the job is wrapped in the base64 "data" field of another object.</summary>
 internal static class DiskJobsParser
 {
     private static readonly string[] Stages = ["", "preparing", "working", "finishing"];

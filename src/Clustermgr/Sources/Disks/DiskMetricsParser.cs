@@ -5,14 +5,14 @@ namespace Clustermgr.Sources.Disks;
 /// <summary>Streams a blobnode's /metrics, and keeps the families that show the health of its disks.</summary>
 public static class DiskMetricsParser
 {
-    /// <summary>The metrics of one disk take about 6 KB, and up to v3.5.3 each bad shard adds 250 bytes.</summary>
+    /// <summary>The metrics of one disk take about 6 KB, and up to v3.6.0 each bad shard adds 250 bytes.</summary>
     private const int MaxBytes = 256 << 20;
 
     private const int MaxDisks = 1024;
     private const int MaxVolumesPerDisk = 8192;
     private const int MaxNamedShards = 32;
 
-    /// <summary>The errors that prove damage. Up to v3.5.3 the inspection reports every failed read, also that of a
+    /// <summary>The errors that prove damage. Up to v3.6.0 the inspection reports every failed read, also that of a
     /// shard which a client has just deleted.</summary>
     private static readonly byte[][] DamageErrors =
     [
@@ -27,7 +27,7 @@ public static class DiskMetricsParser
     public static async Task<BlobnodeCounters> ParseAsync(Stream body, ulong? clusterId, CancellationToken ct)
     {
         var disks = new Dictionary<ulong, DiskCounters>();
-        var (shards, errors, stored, startedAt) = (default(RequestCount), 0L, 0L, 0.0);
+        var (shards, errors, stored, startedAt, heldBack) = (default(RequestCount), 0L, 0L, 0.0, 0);
         await ReadAsync(
             body,
             MaxBytes,
@@ -46,6 +46,10 @@ public static class DiskMetricsParser
                 }
                 startedAt = line.StartsWith("process_start_time_seconds "u8) ? FindValue(line) ?? 0 : startedAt;
 
+                if (line.StartsWith("blobstore_blobnode_pending_broken_disk{"u8) && IsOfCluster(line, clusterId))
+                {
+                    heldBack = (int)Math.Min(FindValue(line) ?? 0, MaxDisks);
+                }
                 if (disks.Count > MaxDisks)
                 {
                     throw new InvalidDataException("the response has too many disks");
@@ -53,7 +57,16 @@ public static class DiskMetricsParser
             },
             ct
         );
-        return new(disks, shards, errors) { StoredShards = stored, StartedAt = startedAt };
+        foreach (var disk in disks.Values)
+        {
+            disk.BadShards = Math.Max(disk.BadShards, disk.BadShardsOfUnits);
+        }
+        return new(disks, shards, errors)
+        {
+            StoredShards = stored,
+            StartedAt = startedAt,
+            HeldBackDisks = heldBack,
+        };
     }
 
     /// <summary>Of a blobnode's own statuses, only 603 (internal error) and 604 (overload) are its fault. The others
@@ -61,6 +74,9 @@ public static class DiskMetricsParser
     /// a missing shard, a full or moved unit, a client that has left, or a disk that is known to be broken.</summary>
     private static RequestCount AddShards(RequestCount shards, (int Status, long Count) responses) =>
         responses.Status is < 600 or 603 or 604 ? shards.Add(responses) : shards;
+
+    private static bool IsOfCluster(ReadOnlySpan<byte> line, ulong? clusterId) =>
+        !ulong.TryParse(FindLabel(line, "cluster_id=\""u8), out var cluster) || cluster == (clusterId ?? cluster);
 
     private static void ParseLine(ReadOnlySpan<byte> line, ulong? clusterId, Dictionary<ulong, DiskCounters> disks)
     {
@@ -74,9 +90,7 @@ public static class DiskMetricsParser
         if (
             !(isCount || isInspection || line.StartsWith("blobstore_blobnode_iopool_sum{"u8))
             || !ulong.TryParse(FindLabel(line, "disk_id=\""u8), out var id)
-            || (
-                ulong.TryParse(FindLabel(line, "cluster_id=\""u8), out var cluster) && cluster != (clusterId ?? cluster)
-            )
+            || !IsOfCluster(line, clusterId)
             || FindValue(line) is not { } value
         )
         {
@@ -86,7 +100,7 @@ public static class DiskMetricsParser
         var disk = disks.TryGetValue(id, out var known) ? known : disks[id] = new();
         if (isInspection)
         {
-            AddBadShards(disk, line, (long)value, isCountedElsewhere: isOfUnit);
+            AddBadShards(disk, line, (long)value, isOfUnit);
             return;
         }
 
@@ -106,7 +120,7 @@ public static class DiskMetricsParser
         };
     }
 
-    private static void AddBadShards(DiskCounters disk, ReadOnlySpan<byte> line, long shards, bool isCountedElsewhere)
+    private static void AddBadShards(DiskCounters disk, ReadOnlySpan<byte> line, long shards, bool isOfUnit)
     {
         var error = FindLabel(line, "error=\""u8);
         var isDamage = error.IsEmpty;
@@ -118,7 +132,8 @@ public static class DiskMetricsParser
         {
             return;
         }
-        disk.BadShards += isCountedElsewhere ? 0 : shards;
+        disk.BadShards += isOfUnit ? 0 : shards;
+        disk.BadShardsOfUnits += isOfUnit ? shards : 0;
         if (ulong.TryParse(FindLabel(line, "vuid=\""u8), out var vuid) && disk.DamagedVolumes.Count < MaxVolumesPerDisk)
         {
             disk.DamagedVolumes.Add((uint)(vuid >> 32));

@@ -6,7 +6,7 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
     /// <summary>Null if chunk counts were not parsed; the same applies to the other counts and sizes.</summary>
     public long? FreeChunks { get; init; }
 
-    /// <summary>Free chunks including chunk_oversold_ratio. Only CubeFS master reports this field.</summary>
+    /// <summary>Free chunks including chunk_oversold_ratio. Reported since CubeFS v3.6.0.</summary>
     public long? OversoldFreeChunks { get; init; }
 
     /// <summary>Chunks that can take a unit. clustermgr places units by the larger of the two free counts.</summary>

@@ -8,7 +8,7 @@ public interface IDiskReads
     [Get("/disk/list")]
     Task<HttpResponseMessage> ListAsync(int? status, int count, ulong? marker, string? host, CancellationToken ct);
 
-    /// <summary>Only CubeFS master has this endpoint. Shardnode disks are numbered separately from blobnode
+    /// <summary>CubeFS has this endpoint since v3.6.0. Shardnode disks are numbered separately from blobnode
     /// disks.</summary>
     [Get("/shardnode/disk/list")]
     Task<HttpResponseMessage> ListOfShardnodesAsync(int status, int count, ulong? marker, CancellationToken ct);

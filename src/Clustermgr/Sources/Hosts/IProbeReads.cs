@@ -15,6 +15,9 @@ public interface IProbeReads
     [Get("/inspect/stat")]
     Task<HttpResponseMessage> GetInspectionAsync(CancellationToken ct);
 
+    [Get("/inspect/stat/diskid/{disk}")]
+    Task<HttpResponseMessage> GetDiskInspectionAsync(ulong disk, CancellationToken ct);
+
     [Get("/shard/stat/diskid/{disk}/vuid/{vuid}/bid/{bid}")]
     Task<HttpResponseMessage> GetShardAsync(ulong disk, ulong vuid, ulong bid, CancellationToken ct);
 

@@ -189,13 +189,23 @@ public sealed class ProbeClient(
         }
     }
 
+    /// <summary>Null unless the blobnode keeps a disk's count of bad shards, as master does since December
+    /// 2026.</summary>
+    public async Task<long?> CountBadShardsAsync(Uri url, ulong disk, CancellationToken ct)
+    {
+        var counts = await AskBlobnodeAsync<long[]>(
+            url,
+            (api, stop) => api.GetDiskInspectionAsync(disk, stop),
+            stat => [stat.GetProperty($"{disk}").GetProperty("bad_shards").GetUInt32()],
+            ct
+        );
+        return counts?[0];
+    }
+
     /// <summary>Lists the disks whose inspection has finished. Only master up to June 2026 reports that.</summary>
     public async Task<List<ulong>> ListInspectedDisksAsync(Uri url, CancellationToken ct)
     {
-        var options = new ClientOptions(url, cluster.Secret?.Reveal(), timeout, MaxBodyBytes);
-        var format = new ResponseFormat<List<ulong>>("no progress", body => JsonBody.Read(body, ReadFinished));
-        var api = HttpApi.Create<IProbeReads>(transport, options, time);
-        return (await new ApiCaller(options, time).AskAsync(format, api.GetInspectionAsync, ct)).Value ?? [];
+        return await AskBlobnodeAsync(url, (api, stop) => api.GetInspectionAsync(stop), ReadFinished, ct) ?? [];
 
         static List<ulong> ReadFinished(JsonElement stat) =>
             [
@@ -235,6 +245,20 @@ public sealed class ProbeClient(
             ct.ThrowIfCancellationRequested();
             return null;
         }
+    }
+
+    private async Task<T?> AskBlobnodeAsync<T>(
+        Uri url,
+        Func<IProbeReads, CancellationToken, Task<HttpResponseMessage>> send,
+        Func<JsonElement, T> read,
+        CancellationToken ct
+    )
+        where T : class
+    {
+        var options = new ClientOptions(url, cluster.Secret?.Reveal(), timeout, MaxBodyBytes);
+        var format = new ResponseFormat<T>("unexpected format", body => JsonBody.Read(body, read));
+        var api = HttpApi.Create<IProbeReads>(transport, options, time);
+        return (await new ApiCaller(options, time).AskAsync(format, stop => send(api, stop), ct)).Value;
     }
 
     private ProbeResult TimedOut() => new(ProbeOutcome.Unreachable) { MayBeHung = cluster.Proxy is not null };

@@ -7,6 +7,9 @@ public interface ISchedulerReads
     [Get("/stats")]
     Task<HttpResponseMessage> GetStatsAsync(CancellationToken ct);
 
+    [Get("/metrics")]
+    Task<HttpResponseMessage> GetMetricsAsync(CancellationToken ct);
+
     /// <summary>Returns 502 with an empty body while the leading scheduler is down.</summary>
     [Get("/stats/leader")]
     Task<HttpResponseMessage> GetLeaderStatsAsync(CancellationToken ct);

@@ -9,6 +9,14 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
 {
     private static readonly ResponseFormat<SchedulerReading> Stats = new(SchedulerParser.ParseStats);
 
+    private static readonly ResponseFormat<SchedulerReading> Metrics = new(
+        "no count of failed shard repairs",
+        SchedulerParser.ParseMetrics
+    )
+    {
+        HeapBytesPerByte = 2,
+    };
+
     private readonly ISchedulerReads _api = HttpApi.Create<ISchedulerReads>(transport, options, time);
     private readonly ApiCaller _caller = new(options with { IsScheduler = true }, time);
 
@@ -17,6 +25,10 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
     /// <summary>Reads the statistics of the tasks that this scheduler runs itself.</summary>
     public Task<Answer<SchedulerReading>> GetStatsAsync(CancellationToken ct) =>
         _caller.AskAsync(Stats, _api.GetStatsAsync, ct);
+
+    /// <summary>Reads the errors of a follower whose statistics are empty, as on v3.6.0.</summary>
+    public Task<Answer<SchedulerReading>> GetMetricsAsync(CancellationToken ct) =>
+        _caller.AskAsync(Metrics, _api.GetMetricsAsync, ct);
 
     /// <summary>Reads the leading scheduler's task statistics. Followers forward this request to the leader.</summary>
     public async Task<Answer<SchedulerReading>> GetLeaderStatsAsync(CancellationToken ct)

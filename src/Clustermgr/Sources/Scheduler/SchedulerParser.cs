@@ -23,6 +23,26 @@ internal static class SchedulerParser
     public static SchedulerReading? ParseStats(ReadOnlyMemory<byte> utf8, out string reason) =>
         JsonBody.Parse(utf8, new SchemaLog(strict: false), ReadStats, out reason);
 
+    /// <summary>Reads the failed shard repairs from a scheduler's /metrics. Its failed deletions are left out: there,
+    /// they cannot be told from those that only wait for a compaction.</summary>
+    public static SchedulerReading? ParseMetrics(ReadOnlyMemory<byte> utf8)
+    {
+        foreach (var range in utf8.Span.Split((byte)'\n'))
+        {
+            var line = utf8.Span[range];
+            if (
+                line.StartsWith("scheduler_task_shard_cnt{"u8)
+                && MetricLines.FindLabel(line, "kind=\""u8).SequenceEqual("failed"u8)
+                && MetricLines.FindLabel(line, "task_type=\""u8).SequenceEqual("shard_repair"u8)
+                && MetricLines.FindValue(line) is { } errors
+            )
+            {
+                return new([new("shard_repair", null, null, null, null, null, null, (long)errors)]);
+            }
+        }
+        return null;
+    }
+
     private static SchedulerReading ReadStats(JsonFields stats)
     {
         // Older releases have the tasks at the top level instead of under "blobnode" and "shard".
@@ -32,7 +52,8 @@ internal static class SchedulerParser
             .. stats.Object("blobnode"u8, ReadTasks, Absent.Anywhere) ?? [],
             .. stats.Object("shard"u8, ReadTasks, Absent.Anywhere) ?? [],
         ];
-        if (tasks.Count == 0)
+        // A follower of v3.6.0 names its tasks, but gives null for each.
+        if (tasks.Count == 0 && !stats.Has("blobnode"u8, "shard_repair"u8, "blob_delete"u8))
         {
             throw new InvalidBodyException("the response contains no scheduler task");
         }

@@ -1,7 +1,7 @@
 namespace Clustermgr.Sources.Services;
 
-/// <summary>A volume's erasure code, numbered as in CubeFS. Numbers from 240 are site-specific and unknown to the
-/// exporter.</summary>
+/// <summary>A volume's erasure code, numbered as in CubeFS. A site can define its own, with numbers
+/// from 240: see <see cref="CodeModePolicies.FindMode"/>.</summary>
 /// <param name="Data">N: data units, or replicas.</param>
 /// <param name="Parity">M: parity units; 0 for replicas.</param>
 /// <param name="LocalParity">L: local parity units, which help only within one AZ and do not count for writes.</param>
@@ -35,6 +35,7 @@ public sealed record CodeMode(int Number, string Name, int Data, int Parity, int
         new(200, "EC6P6L9", 6, 6, 9, 11, 3),
         new(201, "EC6P8L10", 6, 8, 10, 13, 2),
         new(202, "Replica4TwoAZ", 4, 0, 0, 3, 2),
+        new(203, "EC3P3Align8kAdapt256", 3, 3, 0, 5, 1),
     }.ToImmutableSortedDictionary(mode => mode.Number, mode => mode);
 
     // Stryker restore all
@@ -49,9 +50,6 @@ public sealed record CodeMode(int Number, string Name, int Data, int Parity, int
     public int HostsPerIdc => Units / Azs;
 
     public double DataShare => (double)Data / Units;
-
-    public static string GetName(int number) =>
-        number == Unread ? "unknown" : Find(number)?.Name ?? number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The number of units that a volume can lose without losing data.</summary>
     public int SurvivesLosses => Parity > 0 ? Parity : Data - 1;

@@ -5,8 +5,11 @@ public sealed record CodeModePolicies(ImmutableArray<CodeModePolicy> Enabled)
 {
     public static readonly CodeModePolicies None = new([]);
 
-    /// <summary>Code modes that may still have volumes but take no new writes. Site-specific modes are null.</summary>
+    /// <summary>Code modes that may still have volumes but take no new writes. Unknown modes are null.</summary>
     public ImmutableArray<CodeMode?> Disabled { get; init; } = [];
+
+    /// <summary>The code modes that this cluster defines itself. They are read only if it uses one.</summary>
+    public ImmutableArray<CodeMode> Own { get; init; } = [];
 
     public bool HasDisabled => !Disabled.IsEmpty;
 
@@ -27,4 +30,6 @@ public sealed record CodeModePolicies(ImmutableArray<CodeModePolicy> Enabled)
     /// <summary>Returns the code mode that clients get for a blob of this size.</summary>
     public CodeMode? Find(long size) =>
         Enabled.FirstOrDefault(policy => size >= policy.MinSize && size <= policy.MaxSize)?.Mode;
+
+    public CodeMode? FindMode(int number) => CodeMode.Find(number) ?? Own.FirstOrDefault(mode => mode.Number == number);
 }

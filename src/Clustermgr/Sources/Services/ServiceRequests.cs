@@ -6,9 +6,8 @@ namespace Clustermgr.Sources.Services;
 public static class ServiceRequests
 {
     private static readonly ResponseFormat<ServiceList> Services = new(ServiceListParser.Parse);
-    private static readonly ResponseFormat<CodeModePolicies> CodeModes = new(
-        CodeModeParser.Parse,
-        static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
+    private static readonly ResponseFormat<CodeMode[]> OwnModes = new(CodeModeParser.ParseOwn, static (status, error) =>
+        SwitchRequests.IsUnset(status, error) ? [] : null
     );
 
     /// <summary>Lists every registered instance of every service, including dead instances.</summary>
@@ -23,8 +22,21 @@ public static class ServiceRequests
         CancellationToken ct
     ) => client.AskAsync(Services, stop => client.Get<IServiceReads>().GetAsync(name, stop), ct);
 
+    /// <param name="own">The definitions for names that CubeFS does not have built in.</param>
     public static Task<Answer<CodeModePolicies>> GetCodeModesAsync(
         this ClustermgrClient client,
+        ImmutableArray<CodeMode> own,
         CancellationToken ct
-    ) => client.AskAsync(CodeModes, stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.Key, stop), ct);
+    ) =>
+        client.AskAsync(
+            new ResponseFormat<CodeModePolicies>(
+                (ReadOnlyMemory<byte> body, out string reason) => CodeModeParser.Parse(body, own, out reason),
+                static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
+            ),
+            stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.Key, stop),
+            ct
+        );
+
+    public static Task<Answer<CodeMode[]>> GetOwnCodeModesAsync(this ClustermgrClient client, CancellationToken ct) =>
+        client.AskAsync(OwnModes, stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.OwnKey, stop), ct);
 }

@@ -22,7 +22,7 @@ public sealed record IdcReading
     /// <summary>Includes the free chunks of read-only, expired, broken, repaired and dropped disks.</summary>
     public long? ChunksFree { get; init; }
 
-    /// <summary>Reported only by the master branch of CubeFS.</summary>
+    /// <summary>Reported since CubeFS v3.6.0.</summary>
     public long? ChunksOversoldFree { get; init; }
 
     /// <summary>The total number of shards. Only shardnode statistics have shard counts.</summary>

@@ -14,7 +14,7 @@ public sealed record SpaceReading
     /// <summary>Reported only by the master branch of CubeFS.</summary>
     public long? Reserved { get; init; }
 
-    /// <summary>The field total_blob_node or total_shard_node. CubeFS master omits it when it is 0.</summary>
+    /// <summary>The field total_blob_node or total_shard_node. From v3.6.0 on, it is omitted when it is 0.</summary>
     public long? Nodes { get; init; }
 
     public long? Disks { get; init; }

@@ -2,7 +2,7 @@ using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>Parses /stat with the field names of CubeFS master, of the releases v3.2 to v3.5.3, or any mixture. The
+/// <summary>Parses /stat with snake-case or camel-case field names, or any mixture. The
 /// response is invalid without node ID, term, state and leader. Any other missing field becomes null and is recorded as
 /// a schema finding.</summary>
 internal static class StatParser
@@ -24,19 +24,20 @@ internal static class StatParser
 
     private static StatReading Read(JsonFields stat)
     {
-        // Parse raft_status first: it reveals the dialect, which determines the optional fields.
+        // Blobnodes and shardnodes share one structure, and each omits the zeros in the fields of the other.
+        stat.Log.OmitsZeros = stat.Has("shard_node_space_stat"u8);
         var raft = stat.Object("raft_status"u8, ReadRaft) ?? throw stat.Log.CreateException();
         return new()
         {
             Dialect = stat.Log.Dialect,
             LeaderHost = stat.Text("leader_host"u8) ?? "",
-            ReadOnly = stat.Flag("read_only"u8, absent: Absent.InReleases),
+            ReadOnly = stat.Flag("read_only"u8, absent: Absent.Anywhere),
             Raft = raft,
             Blobnodes = stat.Object("space_stat"u8, space => ReadSpace(space, shardnodes: false)),
             Shardnodes = stat.Object(
                 "shard_node_space_stat"u8,
                 space => ReadSpace(space, shardnodes: true),
-                Absent.InReleases
+                Absent.Anywhere
             ),
             Volumes = stat.Object("volume_stat"u8, ReadVolumes),
         };
@@ -57,7 +58,7 @@ internal static class StatParser
             Applied = raft.Unsigned("applied"u8),
             RaftApplied = raft.Unsigned("raft_applied"u8, "raftApplied"u8),
             Transferee = raft.Unsigned("transferee"u8),
-            ApplyingLength = raft.Count("applying_length"u8, "applyingLength"u8, Absent.InReleases),
+            ApplyingLength = raft.Count("applying_length"u8, "applyingLength"u8, Absent.Anywhere),
             Peers = SortByKey(raft.Rows("peers"u8, MaxPeers, ReadPeer), peer => peer.Id, "peers[]"),
         };
     }
@@ -75,8 +76,8 @@ internal static class StatParser
             Active = peer.Flag("active"u8),
             Paused = peer.Flag("paused"u8),
             Learner = peer.Flag("is_learner"u8, "isLearner"u8),
-            InflightFull = peer.Flag("is_inflight_full"u8, "isInflightFull"u8, Absent.InReleases),
-            InflightMessages = peer.Count("inflight_count"u8, "inflightCount"u8, Absent.InReleases),
+            InflightFull = peer.Flag("is_inflight_full"u8, "isInflightFull"u8, Absent.Anywhere),
+            InflightMessages = peer.Count("inflight_count"u8, "inflightCount"u8, Absent.Anywhere),
             PendingSnapshot = peer.Unsigned("pending_snapshot"u8, "pendingSnapshot"u8),
         };
         return id is null ? null : reading;
@@ -106,26 +107,20 @@ internal static class StatParser
     /// their own.</summary>
     private static SpaceReading ReadSpace(JsonFields space, bool shardnodes)
     {
-        var ofBlobnodes = Absent.WhenZero | (shardnodes ? Absent.InReleases : Absent.Never);
-        var blobnodes = space.Figure("total_blob_node"u8, absent: ofBlobnodes);
-        var others = space.Figure("total_shard_node"u8, absent: Absent.WhenZero | Absent.InReleases);
+        var blobnodes = space.Figure("total_blob_node"u8, absent: Absent.WhenZero);
+        var others = space.Figure("total_shard_node"u8, absent: Absent.WhenZero | Absent.Anywhere);
         return new()
         {
             Total = space.Figure("total_space"u8),
             Free = space.Figure("free_space"u8),
             Used = space.Figure("used_space"u8),
             Writable = space.Figure("writable_space"u8),
-            Readonly = space.Figure("readonly_space"u8, absent: Absent.InReleases),
-            Reserved = space.Figure("reserved_space"u8, absent: Absent.InReleases),
+            Readonly = space.Figure("readonly_space"u8, absent: Absent.Anywhere),
+            Reserved = space.Figure("reserved_space"u8, absent: Absent.Anywhere),
             Nodes = shardnodes ? others : blobnodes,
             Disks = space.Figure("total_disk"u8),
             Idcs = SortByKey(
-                space.Rows(
-                    "disk_stat_infos"u8,
-                    Thresholds.MaxIdcs,
-                    idc => ReadIdc(idc, shardnodes, ofBlobnodes),
-                    cut: true
-                ),
+                space.Rows("disk_stat_infos"u8, Thresholds.MaxIdcs, idc => ReadIdc(idc, shardnodes), cut: true),
                 idc => idc.Idc,
                 "disk_stat_infos[]",
                 StringComparer.Ordinal
@@ -133,12 +128,12 @@ internal static class StatParser
         };
     }
 
-    private static IdcReading? ReadIdc(JsonFields idc, bool shardnodes, Absent ofBlobnodes)
+    private static IdcReading? ReadIdc(JsonFields idc, bool shardnodes)
     {
-        const Absent Newer = Absent.WhenZero | Absent.InReleases;
+        const Absent Newer = Absent.WhenZero | Absent.Anywhere;
         var name = idc.Text("idc"u8);
-        var chunks = idc.Figure("total_chunk"u8, absent: ofBlobnodes);
-        var chunksFree = idc.Figure("total_free_chunk"u8, absent: ofBlobnodes);
+        var chunks = idc.Figure("total_chunk"u8, absent: Absent.WhenZero);
+        var chunksFree = idc.Figure("total_free_chunk"u8, absent: Absent.WhenZero);
         var chunksOversoldFree = idc.Figure("total_oversold_free_chunk"u8, absent: Newer);
         var shards = idc.Figure("total_shard"u8, absent: Newer);
         var shardsFree = idc.Figure("total_free_shard"u8, absent: Newer);

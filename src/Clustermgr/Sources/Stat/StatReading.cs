@@ -2,8 +2,8 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Sources.Stat;
 
-/// <summary>A member's /stat response. A missing field is null, never 0. If the field is required in that CubeFS
-/// version, it is also listed in <see cref="SchemaFindings"/>.</summary>
+/// <summary>A member's /stat response. A missing field is null, never 0. If every version of CubeFS has the
+/// field, it is also listed in <see cref="SchemaFindings"/>.</summary>
 public sealed record StatReading
 {
     public required Dialect Dialect { get; init; }

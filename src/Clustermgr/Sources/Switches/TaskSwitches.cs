@@ -1,6 +1,5 @@
 using Clustermgr.Client;
 using Clustermgr.Sources.Scheduler;
-using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Sources.Switches;
 
@@ -31,22 +30,24 @@ public static class TaskSwitches
     /// <summary>The keys that have an effect in at least one CubeFS version.</summary>
     public static readonly ImmutableArray<string> Settable = Keys.Remove(Misspelled);
 
-    /// <summary>Keys that no release up to v3.5.3 has.</summary>
-    public static readonly ImmutableArray<string> OfMasterOnly =
+    /// <summary>The tasks that work on shardnodes.</summary>
+    private static readonly ImmutableArray<string> OfShardnodes =
     [
         "shard_disk_repair",
         "shard_node_blob_delete",
         "shard_node_slice_repair",
     ];
 
-    /// <summary>Returns the switches to display. Unset keys are omitted if they are misspelled, or unknown to the
-    /// cluster's version.</summary>
+    /// <summary>Returns the switches to display. Unset keys are omitted if they are misspelled, or about shardnodes
+    /// while a member knows of none.</summary>
     public static IEnumerable<SwitchRecord> GetPresent(ClusterSnapshot snapshot)
     {
-        var isRelease = snapshot.Members.Any(member => member.Reading is { Dialect: Dialect.CamelCase });
+        var lacksShardnodes = snapshot.Members.Any(member =>
+            member.Reading is { Shardnodes: null, IsUncounted: false }
+        );
         return snapshot.Switches.Where(entry =>
             entry.Reading is not { Raw: null }
-            || (entry.Key != Misspelled && !(isRelease && OfMasterOnly.Contains(entry.Key)))
+            || (entry.Key != Misspelled && !(lacksShardnodes && OfShardnodes.Contains(entry.Key)))
         );
     }
 

@@ -41,7 +41,7 @@ public sealed record VolumeStock(
 
     public static bool IsNoneLeft(StatReading? statistics) => statistics?.Volumes is { Allocatable: 0, Total: > 0 };
 
-    public VolumeStock Add(VolumeBatch batch, DateTimeOffset at)
+    public VolumeStock Add(VolumeBatch batch, CodeModePolicies policies, DateTimeOffset at)
     {
         return this with
         {
@@ -50,7 +50,7 @@ public sealed record VolumeStock(
                 FindModes(volume =>
                     volume.Status == Idle
                     && volume.Free > Math.Min(MinFreeBytes, volume.Size * MinFreeShare)
-                    && CodeMode.Find(volume.CodeMode) is { } mode
+                    && policies.FindMode(volume.CodeMode) is { } mode
                     && mode.Units - volume.Missing >= mode.PutQuorum
                 )
             ),

@@ -77,6 +77,8 @@ internal sealed record DiskReport(
             }
             var next = listed switch
             {
+                _ when collector.State.Analysis.Storage.Health.MayBeHeldBack(id) =>
+                    "; let the other repairs finish: its blobnode then marks its failing disks broken",
                 { Measured.Health: DiskHealth.Hung or DiskHealth.Failed } => "; mark it broken first",
                 { Measured.Health: DiskHealth.Suspect } => "; disk list --state=hung watches it for 30 s",
                 { IsExpired: true } => "; its heartbeat has expired: start its host",

@@ -8,6 +8,8 @@ namespace ClustermgrExporter.Metrics.Families;
 
 internal static class MemberFamilies
 {
+    private const int MaxFields = 10;
+
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
         PerMember(
@@ -33,7 +35,7 @@ internal static class MemberFamilies
             "member node_id peer dialect",
             "Raft node id of the member, and how its version of CubeFS spells JSON fields.",
             "raft_status.node_id. The label `peer` repeats node_id, so that you can join this series with "
-                + "the series about peers. `dialect` is camel_case (v3.2 to v3.5) or snake_case (master).",
+                + "the series about peers. `dialect` is camel_case (v3.2 to v3.5) or snake_case (from v3.6.0 on).",
             (lines, member, stat) =>
                 lines.Add(
                     true,
@@ -118,6 +120,20 @@ internal static class MemberFamilies
                 var endpoint = LabelNames.ToLabel(Endpoint.Stat);
                 lines.Add(stat.SchemaFindings.Length - missing, member, endpoint, "unknown_field");
                 lines.Add(missing, member, endpoint, "missing_field");
+            }
+        ),
+        EachStat(
+            "clustermgr_schema_findings_info",
+            "member endpoint kind text",
+            "Names the fields that clustermgr_schema_findings counts.",
+            $"`text` has at most {MaxFields} names. Absent without findings.",
+            (lines, member, stat) =>
+            {
+                foreach (var kind in stat.SchemaFindings.GroupBy(finding => finding.Kind, finding => finding.Path))
+                {
+                    var fields = string.Join(", ", kind.Take(MaxFields));
+                    lines.Add(true, member, LabelNames.ToLabel(Endpoint.Stat), LabelNames.ToLabel(kind.Key), fields);
+                }
             }
         ),
         Each(

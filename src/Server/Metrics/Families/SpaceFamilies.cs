@@ -99,19 +99,19 @@ internal static class SpaceFamilies
         Idc(
             "clustermgr_chunks_oversold_free",
             "Free chunks, including those that clustermgr may allocate beyond the disks' real capacity.",
-            $"disk_stat_infos[].total_oversold_free_chunk. Needs the master branch of CubeFS. {Absent}",
+            $"disk_stat_infos[].total_oversold_free_chunk. Needs CubeFS v3.6.0 or later. {Absent}",
             idc => idc.ChunksOversoldFree
         ),
         Idc(
             "clustermgr_shards",
             "Metadata shards that the disks of shardnodes can hold.",
-            $"disk_stat_infos[].total_shard. Needs the master branch of CubeFS. {Absent}",
+            $"disk_stat_infos[].total_shard. Needs CubeFS v3.6.0 or later. {Absent}",
             idc => idc.Shards
         ),
         Idc(
             "clustermgr_shards_free",
             "Metadata shards that the disks of shardnodes still have room for.",
-            $"disk_stat_infos[].total_free_shard. Needs the master branch of CubeFS. {Absent}",
+            $"disk_stat_infos[].total_free_shard. Needs CubeFS v3.6.0 or later. {Absent}",
             idc => idc.ShardsFree
         ),
     ];
@@ -158,7 +158,7 @@ internal static class SpaceFamilies
     private static IEnumerable<(string Type, IdcReading Idc)> GetIdcs(ClusterAnalysis analysis) =>
         GetNodeTypes(analysis).SelectMany(node => node.Space.Idcs, (node, idc) => (node.Type, idc));
 
-    // CubeFS master always sends shardnode statistics. Skip them if empty, or the cluster would appear to be full.
+    // From v3.6.0 on, /stat always has shardnodes. Skip them if empty, or the cluster would appear to be full.
     private static IEnumerable<(string Type, SpaceReading Space)> GetNodeTypes(ClusterAnalysis analysis) =>
         DiskFacts
             .NodeTypes(analysis.ReportedStorage.LeaderStat)

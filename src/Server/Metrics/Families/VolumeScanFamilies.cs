@@ -24,28 +24,27 @@ internal static class VolumeScanFamilies
             "code_mode missing",
             "Volumes with units on unavailable disks, by code mode and number of missing units.",
             "/volume/unit/list. A disk is unavailable if it has failed, or its blobnode is down. The label `missing` "
-                + "is the number of unavailable units. code_mode is a number for a custom mode, and `unknown` until "
+                + "is the number of unavailable units. code_mode is a number if undefined, and `unknown` until "
                 + "the exporter has read the mode. If the exporter cannot list the units, it uses the last volume "
                 + "scan. Absent if neither source is available.",
             analysis =>
                 GetDegraded(analysis.AllMembersIfMajority)
-                    .GroupBy(count => (count.Key.CodeMode, count.Key.Missing), count => count.Value)
+                    .GroupBy(count => (count.Key.CodeMode, count.Key.Missing, count.Key.ModeName), count => count.Value)
                     .OrderBy(volumes => volumes.Key),
-            (lines, volumes) =>
-                lines.Add(volumes.Sum(), CodeMode.GetName(volumes.Key.CodeMode), $"{volumes.Key.Missing}")
+            (lines, volumes) => lines.Add(volumes.Sum(), volumes.Key.ModeName, $"{volumes.Key.Missing}")
         ),
         Each(
             "clustermgr_worst_volume_units_left",
             "kind",
             "How many more units the most damaged volume can lose without data loss. -1 if it has lost too many.",
-            "`kind` is `exact` if the exporter has counted the lost units. If too many disks are unavailable, the "
-                + "exporter estimates the worst case instead, and `kind` is `bound`. Absent while no volume has lost "
-                + "a unit, and while the state of the volumes is unknown.",
+            "`kind` is `exact` if the exporter has counted the lost units. If too many disks are unavailable, or a "
+                + "blobnode does not say which have failed, it estimates the worst case, and `kind` is `bound`. "
+                + "Absent while no volume has lost a unit, and while the state of the volumes is unknown.",
             analysis =>
-                analysis.AllMembersIfMajority.Volumes.Risk is { UnknownReason: null, Worst: { } worst }
-                    ? [worst]
-                    : Array.Empty<VolumeLoss>(),
-            (lines, worst) => lines.Add(worst.Left, worst.IsWorstCase ? "bound" : "exact")
+                analysis.AllMembersIfMajority.Volumes.Risk is { UnknownReason: null, Worst: not null } risk
+                    ? [risk]
+                    : Array.Empty<VolumeRisk>(),
+            (lines, risk) => lines.Add(risk.Worst!.Left, risk.IsBound ? "bound" : "exact")
         ),
         PerCluster(
             "clustermgr_intact_volume_units_left",

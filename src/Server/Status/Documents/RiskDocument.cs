@@ -15,5 +15,5 @@ internal sealed class RiskDocument(VolumeRisk risk)
     public int? UnitsLeft => risk.Worst?.Left;
 
     public long Volumes => risk.Worst?.Volumes ?? 0;
-    public bool Bound => risk.Worst?.IsWorstCase is true;
+    public bool Bound => risk.IsBound;
 }

@@ -17,7 +17,7 @@ internal static class StorageGrids
 
     public static ReportTable Space(StatReading? leader)
     {
-        // CubeFS master always sends shardnode statistics. Skip them without disks, or they would look full.
+        // From v3.6.0 on, /stat always has shardnodes. Skip them without disks, or they would look full.
         var types = DiskFacts.NodeTypes(leader).Where(node => node.Type == "blobnode" || !node.Space.Idcs.IsEmpty);
         return new TableBuilder<(string Type, SpaceReading Space)>(types)
             .Add("SPACE", node => $"{node.Type}s")
