@@ -16,7 +16,16 @@ internal static class StorageCauses
 
     public static IEnumerable<Fault> FindKafkaAway(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.DeletionsFail)
-            ? [new(Messages.KafkaUnreachable, new RemediationStep(RemediationAction.StartKafka))]
+            ?
+            [
+                new(
+                    Messages.KafkaUnreachable,
+                    new RemediationStep(RemediationAction.StartKafka)
+                    {
+                        MayBeHung = analysis.Clients.DoesKafkaBlockProxies,
+                    }
+                ),
+            ]
             : [];
 
     public static IEnumerable<Fault> FindHungKafka(ConditionAnalysis analysis) =>
