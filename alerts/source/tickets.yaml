@@ -107,9 +107,6 @@ groups:
         count by (cluster, exported_cluster, condition) (clustermgr_condition == 2 and on (cluster, exported_cluster, job, instance) clustermgr_condition{condition="cluster_blind"} == 0)
         >= on (cluster, exported_cluster) group_left count by (cluster, exported_cluster) (clustermgr_condition{condition="cluster_blind"} == 0)))
 
-  - record: cluster:clustermgr_leader_answers:bool
-    expr: max by (cluster, exported_cluster) (last_over_time(clustermgr_raft_state{state="leader"}[1m]) and on (cluster, exported_cluster, member) clustermgr:up == 1)
-
   - record: cluster_idc:clustermgr_chunks_usable:max
     expr: |
       max by (cluster, exported_cluster, idc) (last_over_time(clustermgr_chunks_usable[5m]))
@@ -545,7 +542,7 @@ groups:
 
   - alert: ClustermgrAccessNotMeasured
     expr: last_over_time(cluster:clustermgr_condition:best{condition="access_not_measured"}[1m]) == 1
-    for: 20m
+    for: 18m
     labels: { severity: warning }
     annotations: *condition
 
@@ -579,7 +576,7 @@ groups:
     labels: { severity: warning }
     annotations: *condition
 
-  # Fires if a member counts as up with an old response, or if an endpoint cannot be read despite a quorum.
+  # Fires if a member counts as up with an old response, or if a kind of request keeps failing.
   - alert: ClustermgrStaleData
     expr: |
       label_replace(label_replace(
@@ -587,15 +584,8 @@ groups:
         and on (cluster, exported_cluster, member) clustermgr:up == 1,
         "endpoint", "stat", "", "")
       or
-      max by (cluster, exported_cluster, endpoint) (last_over_time(clustermgr_poll_outcome{endpoint!="stat",outcome!="ok"}[1m]))
-        unless on (cluster, exported_cluster, endpoint)
-        time() - max by (cluster, exported_cluster, endpoint) (last_over_time(clustermgr_poll_last_success_timestamp_seconds{endpoint!="stat"}[1m])) < 600
-        and on (cluster, exported_cluster) cluster:clustermgr_leader_answers:bool == 1
-        unless on (cluster, exported_cluster) cluster:clustermgr_condition:best{condition="quorum_lost"} == 1
-      or
       max by (cluster, exported_cluster, endpoint) (label_replace(
-        last_over_time(cluster:clustermgr_condition:best{condition="stale_data"}[1m])
-        and last_over_time(cluster:clustermgr_condition:best{condition="stale_data"}[5m] offset 10m),
+        cluster:clustermgr_condition:best{condition="stale_data"} == 1,
         "endpoint", "$1", "task", "(.+)")), "alertname", "StaleData", "", "")
     for: 5m
     labels: { severity: warning }
@@ -604,7 +594,7 @@ groups:
       dashboard_url: *exporter_page
       summary: '{{ $labels.endpoint }} of {{ $labels.cluster }} cannot be read'
       description: >-
-        {{ if eq $labels.endpoint "stat" }}The last own answer of {{ $labels.member }} is {{ $value | humanizeDuration }} old, yet it counts as up: the exporter is stuck, or its clock is wrong.{{ else }}Reads of {{ $labels.endpoint }} fail. Its series are absent.{{ end }}
+        {{ if eq $labels.endpoint "stat" }}The last own answer of {{ $labels.member }} is {{ $value | humanizeDuration }} old, yet it counts as up: the exporter is stuck, or its clock is wrong.{{ else }}{{ with printf "last_over_time(clustermgr_condition_info{condition=\"stale_data\",task=%q}[1m])" $labels.endpoint | query }}{{ . | first | label "text" }} {{ end }}Alerts that need this cannot fire.{{ end }}
 
   - alert: ClustermgrSchemaDrift
     expr: label_replace(max by (cluster, exported_cluster, member, endpoint, kind) (last_over_time(clustermgr_schema_findings[1m])) > 0, "alertname", "SchemaDrift", "", "")

@@ -4,6 +4,7 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Switches;
 
@@ -79,6 +80,11 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 ? $"{First.Host} has an expired heartbeat: start it, or set its disks broken if it is lost for good"
                 : null,
             FindStoppedWrites(),
+            _order.MovesUnits
+            && survey.Analysis.Snapshot.Unread.FirstOrDefault(source => source.Group == UnreadSource.Blobnodes)
+                is { } unread
+                ? $"{unread.Text}, so other disks may be hung or failing"
+                : null,
             _order.MovesUnits && !AreTargetsDead ? FindBrokenElsewhere() : null,
         ];
         // A hung disk blocks the creation of volumes until it is marked broken, even if its repair has to wait.
@@ -229,13 +235,13 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     /// for each of its units of a stripe; without host_aware, a disk for each unit is enough.</summary>
     private string? FindStoppedWrites()
     {
-        if (
-            _order.Change == DiskChange.Writable
-            || _order.IsOfShardnode is true
-            || survey.Analysis.Snapshot.WidestCodeMode is not { } mode
-        )
+        if (_order.Change == DiskChange.Writable || _order.IsOfShardnode is true)
         {
             return null;
+        }
+        if (survey.Analysis.Snapshot.WidestCodeMode is not { } mode)
+        {
+            return "a code mode of the cluster is unknown, so this may stop all writes";
         }
         var before = survey.All.Where(listed => listed.UsableChunks is not 0 && listed.Disk.Idc == First.Idc).ToList();
         var after = before.Except(_targets).ToList();

@@ -19,4 +19,7 @@ public readonly record struct Answer<T>(Outcome Outcome, T? Value, string Detail
     public string? Reason { get; init; }
 
     public AddressHint? AddressHint { get; init; }
+
+    /// <summary>The path under which a failure is reported, without the parameters that vary; empty for none.</summary>
+    public string Request { get; init; } = "";
 }

@@ -4,7 +4,12 @@ namespace Clustermgr.Client;
 
 internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
 {
-    public async Task<Answer<T>> AskAsync<T>(ResponseFormat<T> format, SendRequest send, CancellationToken ct)
+    public async Task<Answer<T>> AskAsync<T>(
+        ResponseFormat<T> format,
+        SendRequest send,
+        CancellationToken ct,
+        string request = ""
+    )
         where T : class
     {
         var started = time.GetTimestamp();
@@ -47,6 +52,7 @@ internal sealed class ApiCaller(ClientOptions options, TimeProvider time)
             Detail = options.Sanitize(read.Detail),
             At = time.GetUtcNow(),
             Took = took,
+            Request = request,
             WasLate = WatchedTime.WasLate(time, took),
         };
     }

@@ -1,3 +1,5 @@
+using Clustermgr.Client;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Timing;
@@ -18,6 +20,7 @@ public sealed class AccessCollector(
 
     private static readonly TimeSpan OneOffWindow = TimeSpan.FromSeconds(2);
 
+    private static readonly TimeSpan SteadyAfter = TimeSpan.FromMinutes(5);
     private const int MaxExtraWindows = 3;
 
     /// <summary>The clusters of a service are listed again once in this many rounds.</summary>
@@ -31,7 +34,17 @@ public sealed class AccessCollector(
         var read = await budget.RunAsync([.. state.Snapshot.Access.All], (AccessRecord access) =>
             ReadAsync(access, began, lists, ct)
         );
-        state.Apply(before => before with { At = clock.Now, Access = before.Access with { All = [.. read] } });
+        var unlisted = read.FirstOrDefault(access =>
+            access is { IsListingUnread: true, ReadFailure: null, IsCanary: false }
+        );
+        state.Apply(before =>
+            (before with { At = clock.Now, Access = before.Access with { All = [.. read] } }).NoteRead(
+                UnreadSource.Access,
+                "/access/status",
+                unlisted is null ? null : $"at {unlisted.Name}",
+                clock.Now
+            )
+        );
         return true;
     }
 
@@ -80,17 +93,34 @@ public sealed class AccessCollector(
             return access with
             {
                 ReadFailure = failure,
-                Probes = access.IsCanary
-                    ? access.Probes
-                    : access.Probes.Add(await reader.ProbeAsync(access.Url, listsDisks: false, ct), [], clock.Now),
+                Probes = access.IsCanary ? access.Probes : await ProbeAsync(access, failure, ct),
             };
         }
+        var lists = listsClusters || access.Listing is null || access.IsListingUnread;
+        var listing = lists ? await reader.ReadAccessListingAsync(access.Url, ct) : access.Listing;
         return access.Add(counters, at, state.Snapshot.ToWallClock(at)) with
         {
             Probes = access.Probes.Add(new(ProbeOutcome.Answers), [], clock.Now),
-            Listing = (
-                listsClusters || access.Listing is null ? await reader.ReadAccessListingAsync(access.Url, ct) : null
-            ) ?? access.Listing,
+            Listing = listing ?? access.Listing,
+            IsListingUnread = listing is null,
         };
+    }
+
+    /// <summary>A service that lets both the read and the probe wait has failed twice. While polls of the members come
+    /// and go too, the exporter's own link may be losing packets, and only the probe counts.</summary>
+    private async Task<ProbeHistory> ProbeAsync(AccessRecord access, string? failure, CancellationToken ct)
+    {
+        var result = await client.ProbeAsync(access.Url, listsDisks: false, ct);
+        var (snapshot, probes) = (state.Snapshot, access.Probes.Add(result, [], clock.Now));
+        var isLinkSteady = snapshot.Members.All(member =>
+            member.Tallies[(int)Endpoint.Stat].Polls[(int)Outcome.Timeout] == 0
+            || clock.Now - member.Since > SteadyAfter
+        );
+        return
+            failure == ProbeClient.MetricsTimeout
+            && result is { Outcome: ProbeOutcome.Hung, WasLate: false }
+            && isLinkSteady
+            ? probes.Add(result, [], clock.Now)
+            : probes;
     }
 }

@@ -86,7 +86,16 @@ public sealed class ClusterCollector(
         NotifyCompleted(member, endpoint, answer);
         state.Apply(before =>
         {
-            var counted = before.CountRequest(member, endpoint, answer.Outcome, answer.At, answer.Took);
+            // Without a quorum, every read fails, and the lost quorum is the finding.
+            var hasFailed = answer.Outcome != Outcome.Ok && before.LinearizableReadUp is not false;
+            var counted = before
+                .CountRequest(member, endpoint, answer.Outcome, answer.At, answer.Took)
+                .NoteRead(
+                    LabelNames.ToLabel(endpoint),
+                    answer.Request,
+                    hasFailed ? LabelNames.ToLabel(answer.Outcome) : null,
+                    answer.At
+                );
             return answer.Value is { } value && apply is not null ? apply(counted, value, answer.At) : counted;
         });
         return answer;

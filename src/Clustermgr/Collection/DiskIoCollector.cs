@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Configuration;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Timing;
@@ -21,7 +22,7 @@ public sealed class DiskIoCollector(
 
     private static readonly TimeSpan OneOffInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Dictionary<string, (DateTimeOffset At, int Failures)> _attempts = [];
+    private readonly Dictionary<string, (DateTimeOffset At, int Failures, string? Reason)> _attempts = [];
 
     /// <summary>Whether each reported shard had been deleted, by disk id.</summary>
     private readonly ConcurrentDictionary<ulong, Dictionary<ShardId, bool>> _deleted = [];
@@ -126,7 +127,7 @@ public sealed class DiskIoCollector(
                 records = await UpdateHeldBackAsync(records, host, counters, ct);
             }
             var failures = counters is null ? _attempts.GetValueOrDefault(host).Failures + 1 : 0;
-            _attempts[host] = (at, failures);
+            _attempts[host] = (at, failures, failure);
             records =
                 counters is not null ? Add(records, host, counters, at)
                 : failures >= config.StaleAfter
@@ -138,9 +139,20 @@ public sealed class DiskIoCollector(
             records = records with { Shards = records.Shards.Remove(host.Url) };
             records = KeepVerdicts(records, host.Url, "its blobnode does not respond");
         }
-        if (records != Records)
+        var reasons = RespondingHosts.Select(host => _attempts.GetValueOrDefault(host).Reason).ToList();
+        var unread = UnreadSource.AreMany(reasons.Count(reason => reason is not null), reasons.Count)
+            ? reasons.Max(StringComparer.Ordinal)
+            : null;
+        if (records != Records || unread is not null || !state.Snapshot.Unread.IsEmpty)
         {
-            state.Apply(before => before with { At = clock.Now, DiskIo = records });
+            state.Apply(before =>
+                (before with { At = clock.Now, DiskIo = records }).NoteRead(
+                    UnreadSource.Blobnodes,
+                    "/metrics of the blobnodes",
+                    unread,
+                    clock.Now
+                )
+            );
         }
     }
 
@@ -189,13 +201,7 @@ public sealed class DiskIoCollector(
         var (known, count) = (records.HeldBack.GetValueOrDefault(host), counters.HeldBackDisks);
         if (count == 0)
         {
-            // A response without the start of a process is not a blobnode's, and clears nothing.
-            return known is null || counters.StartedAt == 0
-                ? records
-                : records with
-                {
-                    HeldBack = records.HeldBack.Remove(host),
-                };
+            return known is null ? records : records with { HeldBack = records.HeldBack.Remove(host) };
         }
         var held =
             await disks.ListInUseAsync(host, ct) is { } listed
@@ -219,11 +225,20 @@ public sealed class DiskIoCollector(
             .ToDictionary();
         foreach (var shard in disk.NamedShards.Except(deleted.Keys).ToList())
         {
-            if (await client.IsShardDeletedAsync(host, id, shard, ct) is not { } isDeleted)
+            var isDeleted = await client.IsShardDeletedAsync(host, id, shard, ct);
+            state.Apply(before =>
+                before.NoteRead(
+                    UnreadSource.Blobnodes,
+                    $"/shard/stat of {host.Authority}",
+                    isDeleted is null ? "no valid answer" : null,
+                    clock.Now
+                )
+            );
+            if (isDeleted is null)
             {
                 break;
             }
-            deleted[shard] = isDeleted;
+            deleted[shard] = isDeleted.Value;
         }
         disk.BadShards = deleted.Count(shard => !shard.Value);
     }

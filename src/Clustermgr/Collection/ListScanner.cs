@@ -59,7 +59,7 @@ public sealed class ListScanner<TBatch, TScan>(
             // filtered lists, clustermgr sorts IDs as text.
             if (
                 answer.Value is not { } batch
-                || !(batch.IsEmpty ? scan.IsComplete(state.Analysis.Raft.Leader?.Reading) : markers.Add(batch.Marker))
+                || !(batch.IsEmpty ? scan.IsComplete(state.Analysis.Storage.LeaderStat) : markers.Add(batch.Marker))
             )
             {
                 // Switch to the next member for the rest of the scan.

@@ -38,6 +38,7 @@ public sealed class ProbeCollector(
     private DateTimeOffset? _lastRound;
     private DateTimeOffset _sweptAt;
     private (bool Clients, bool Members) _failures;
+    private HashSet<string> _failedBlobnodes = [];
     private double _credit;
     private int _blobnodes;
     private bool _isCounted;
@@ -160,8 +161,8 @@ public sealed class ProbeCollector(
             );
     }
 
-    /// <summary>All hosts are probed once when clients start to fail, and once when a member becomes
-    /// unhealthy.</summary>
+    /// <summary>All hosts are probed once when clients start to fail, when a member becomes unhealthy, and when a
+    /// further blobnode fails.</summary>
     private bool IsSweepDue(DateTimeOffset now)
     {
         var analysis = state.Analysis;
@@ -171,12 +172,19 @@ public sealed class ProbeCollector(
             Members: analysis.Raft.AreHeartbeatsUnreliable(now)
                 || analysis.Snapshot.Members.Any(member => member is { Outcome: not null, Up: false })
         );
-        var hasBegun = (failures.Clients && !_failures.Clients) || (failures.Members && !_failures.Members);
+        var failed = analysis
+            .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
+            .Select(host => host.Url)
+            .ToHashSet();
+        var hasBegun =
+            !failed.IsSubsetOf(_failedBlobnodes)
+            || (failures.Clients && !_failures.Clients)
+            || (failures.Members && !_failures.Members);
         if (hasBegun && now - _sweptAt < MinSweepInterval)
         {
             return false;
         }
-        (_failures, _sweptAt) = (failures, hasBegun ? now : _sweptAt);
+        (_failures, _failedBlobnodes, _sweptAt) = (failures, failed, hasBegun ? now : _sweptAt);
         return hasBegun;
     }
 

@@ -1,8 +1,10 @@
+using System.Collections.Concurrent;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
@@ -30,6 +32,9 @@ public sealed class SchedulerCollector(
     private ImmutableHashSet<string> _offline = [];
     private DateTimeOffset _notBefore;
     private int _failures;
+
+    /// <summary>The outcome of each request of this round that has reached a running scheduler.</summary>
+    private readonly ConcurrentQueue<(string Path, Outcome Outcome)> _round = [];
     private SchedulerClient? _last;
 
     private readonly TaskErrorCounter _errors = new(state.Snapshot.Scheduler.Errors);
@@ -70,7 +75,10 @@ public sealed class SchedulerCollector(
         {
             return true;
         }
-        if (await PollAsync(hosts, ct) is { } failure)
+        _round.Clear();
+        var failed = await PollAsync(hosts, ct);
+        NoteRound();
+        if (failed is { } failure)
         {
             state.Apply(before => before.ApplySchedulerFailure(failure.Outcome, failure.Detail, failure.At));
             // Back off only after StaleAfter failures, so that a single failure does not make the data stale.
@@ -83,6 +91,26 @@ public sealed class SchedulerCollector(
             _notBefore = default;
         }
         return true;
+    }
+
+    private void NoteRound()
+    {
+        foreach (var path in _round.GroupBy(read => read.Path, read => read.Outcome))
+        {
+            var failures = path.Where(outcome => outcome != Outcome.Ok).ToList();
+            var reason = UnreadSource.AreMany(failures.Count, path.Count()) ? LabelNames.ToLabel(failures[0]) : null;
+            if (reason is not null || !state.Snapshot.Unread.IsEmpty)
+            {
+                state.Apply(before =>
+                    before.NoteRead(
+                        LabelNames.ToLabel(Endpoint.Scheduler),
+                        $"{path.Key} of the schedulers",
+                        reason,
+                        clock.Now
+                    )
+                );
+            }
+        }
     }
 
     /// <summary>Returns a failure if no scheduler responds, and null otherwise.</summary>
@@ -208,6 +236,18 @@ public sealed class SchedulerCollector(
         if (answer.Outcome == Outcome.Ok && answer.Took <= Latency.SlowAbove)
         {
             OnAnswer?.Invoke(client.Url);
+        }
+        // A dead scheduler, a firewall and a missing secret are reported as such.
+        var runs =
+            answer.Outcome is Outcome.Ok or Outcome.HttpError or Outcome.Invalid or Outcome.TooLarge
+            || (
+                answer.Outcome == Outcome.Timeout
+                && state.Snapshot.Hosts.Find(client.Url.GetLeftPart(UriPartial.Authority))?.Probes.Last
+                    == ProbeOutcome.Answers
+            );
+        if (runs && answer.Request.Length > 0)
+        {
+            _round.Enqueue((answer.Request, answer.Outcome));
         }
         requestObserver?.Invoke(
             new CompletedRequest(

@@ -188,4 +188,17 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
 
     /// <summary>The default port of a service, for the examples in error messages.</summary>
     private sealed record UsualPort(int Number, string Clause);
+
+    /// <summary>Whether two addresses, as host:port, are the same. localhost has three spellings.</summary>
+    public static bool IsSameAddress(string? first, string? second)
+    {
+        return first is not null
+            && second is not null
+            && Normalize(first).Equals(Normalize(second), StringComparison.OrdinalIgnoreCase);
+
+        static string Normalize(string address) =>
+            address.LastIndexOf(':') is > 0 and var colon && address[..colon] is "127.0.0.1" or "[::1]"
+                ? $"localhost{address[colon..]}"
+                : address;
+    }
 }

@@ -7,7 +7,8 @@ internal static class MetricLines
 {
     private const int MaxLineBytes = 32 << 10;
 
-    /// <exception cref="InvalidDataException">The response, or one of its lines, is too large.</exception>
+    /// <exception cref="InvalidDataException">The response has no metrics, or it or one of its lines is too
+    /// large.</exception>
     public static async Task ReadAsync(
         Stream body,
         int maxBytes,
@@ -16,14 +17,23 @@ internal static class MetricLines
     )
     {
         using var lease = MemoryPool<byte>.Shared.Rent(MaxLineBytes);
-        var (buffer, unparsed, total) = (lease.Memory, 0, 0);
+        var (buffer, unparsed, total, hasSample) = (lease.Memory, 0, 0, false);
+        Action<ReadOnlySpan<byte>> onLine = line =>
+        {
+            hasSample = hasSample || (line.Contains((byte)' ') && FindValue(line) is not null);
+            parse(line);
+        };
         while (await body.ReadAsync(buffer[unparsed..], ct) is > 0 and var read)
         {
-            unparsed = Split(buffer.Span[..(unparsed + read)], parse);
+            unparsed = Split(buffer.Span[..(unparsed + read)], onLine);
             if ((total += read) > maxBytes || unparsed == buffer.Length)
             {
                 throw new InvalidDataException("the response is too large");
             }
+        }
+        if (!hasSample)
+        {
+            throw new InvalidDataException("the response has no metrics");
         }
     }
 

@@ -61,6 +61,9 @@ public sealed record ClusterSnapshot
     /// <summary>True once a round of service lists has ended, successful or not.</summary>
     public bool ServicesAttempted { get; init; }
 
+    /// <summary>Sorted by request. An entry goes when its request succeeds, or is no longer sent.</summary>
+    public ImmutableArray<UnreadSource> Unread { get; init; } = [];
+
     public DiskRecords Disks { get; init; } = DiskRecords.None;
 
     public DiskIoRecords DiskIo { get; init; } = DiskIoRecords.None;

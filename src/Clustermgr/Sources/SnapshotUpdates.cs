@@ -46,6 +46,22 @@ public static class SnapshotUpdates
     {
         var (settings, disks, services) = (snapshot.Settings, snapshot.Disks, snapshot.Services.Services);
         snapshot = snapshot.UpdateSwitches(IsStaleSwitch, entry => entry with { Reading = null, ReadAt = null });
+        if (!snapshot.Unread.IsEmpty)
+        {
+            TimeSpan[] intervals =
+            [
+                HostChunks.ScanInterval,
+                settings.TaskInterval,
+                settings.DiskInterval,
+                settings.ServiceInterval,
+                settings.SchedulerInterval,
+            ];
+            var retriedWithin = intervals.Max() + TimeSpan.FromMinutes(1);
+            snapshot = snapshot with
+            {
+                Unread = snapshot.Unread.RemoveAll(source => snapshot.At - source.At > retriedWithin),
+            };
+        }
         // Allow for the duration of the next scan, assuming that it takes as long as the last one.
         if (
             snapshot.HostChunks is { } chunks

@@ -160,12 +160,28 @@ internal sealed record ApiCluster(
     ApiName[] MemberList,
     ApiIncident[] Incidents,
     ApiService[]? Services = null,
-    ApiNodeType[]? NodeTypes = null
+    ApiNodeType[]? NodeTypes = null,
+    ApiRequests? Requests = null,
+    ApiSwitch[]? Switches = null
 )
 {
-    public bool Polls(ClusterConfig cluster) =>
-        MemberList.IntersectBy(cluster.Members.Select(member => member.Address), member => member.Address).Any();
+    public bool Polls(ClusterConfig cluster) => cluster.Members.Any(Polls);
+
+    /// <summary>Whether the exporter watches every member, access service and task that a file lists.</summary>
+    public bool WatchesAll(ClusterConfig cluster) =>
+        cluster.Members.All(Polls)
+        && cluster.Access.All(url =>
+            (Requests?.Services ?? []).Any(name => MemberUrl.IsSameAddress(name, url.Authority))
+        )
+        && cluster.Tasks.All(task => (Switches ?? []).Contains(new(task.Key, task.Value)));
+
+    private bool Polls(MemberConfig member) =>
+        MemberList.Any(listed => MemberUrl.IsSameAddress(listed.Address, member.Address));
 }
+
+internal sealed record ApiRequests(string[]? Services = null);
+
+internal sealed record ApiSwitch(string Key, bool? Expected = null);
 
 internal sealed record ApiNodeType(string NodeType, ApiIdc[] Idcs);
 

@@ -79,7 +79,10 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
     /// different machine from here (such as a remote exporter's loopback address).</summary>
     private static MemberConfig? ReadMember(ApiName member, ClusterConfig cluster)
     {
-        if (cluster.Members.FirstOrDefault(known => new ApiName(known.Name, known.Address) == member) is { } configured)
+        if (
+            cluster.Members.FirstOrDefault(known => MemberUrl.IsSameAddress(known.Address, member.Address)) is
+            { } configured
+        )
         {
             return configured;
         }

@@ -49,6 +49,11 @@ public sealed class DiskHealthTests
         {
             LargeDisks = 4,
         },
+        ["a slow disk without peers of its size"] = new((disk, _) => new(300, disk == 1 ? 900 : 8), "1 Slow")
+        {
+            LargeDisks = 1,
+        },
+        ["a single hard disk beside SSDs"] = new((disk, _) => new(300, disk == 1 ? 30 : 1), "") { LargeDisks = 1 },
         ["a slow hard disk beside SSDs"] = new(
             (disk, _) => disk <= 4 ? new(300, disk == 1 ? 700 : 120) : new(300, 1),
             "1 Slow"

@@ -30,6 +30,15 @@ public sealed class LocalExporterTests : IDisposable
     [InlineData("status --fail-on=page --exporter=none", Own, 0, "^prod: healthy")]
     [InlineData("status --fail-on=page", Other, 0, "^prod: healthy")]
     [InlineData("status --fail-on=firing", Other, 2, "needs a running exporter")]
+    [InlineData(
+        "status --fail-on=page",
+        "http://10.0.0.1:9998, http://10.0.0.2:9998",
+        1,
+        "^prod: not healthy, the exporter has a page"
+    )]
+    [InlineData("status", Own, 1, "AccessNotMeasured", Own + "], access: [http://10.4.9.9:9500")]
+    [InlineData("history", "http://localhost:9998", 0, "no incident", "http://127.0.0.1:9998")]
+    [InlineData("history", "http://localhost:9998", 2, "watches other members", "http://127.0.0.2:9998")]
     [InlineData("history", Own, 0, "no incident")]
     [InlineData("history", Other, 2, "watches other members as prod")]
     [InlineData("history", Own, 0, "no incident", "dns+http://clustermgr.test:9998")]

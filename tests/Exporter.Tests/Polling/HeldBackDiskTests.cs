@@ -125,6 +125,17 @@ public sealed class HeldBackDiskTests : SimulatedPolling
         Assert.Contains("let the other repairs finish", admin.Screen, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void DisksCanBeListedBeforeTheStatisticsKnowThatManyAreBroken()
+    {
+        using var admin = new AdminCliFixture(Master with { FirstLeader = 1, DisksPerBlobnode = 1 });
+        admin.Break("disk 1 broken; disk 2 broken; disk 7 broken");
+
+        admin.Run("disk show 9");
+
+        Assert.Contains("may be pulled", admin.Screen, StringComparison.Ordinal);
+    }
+
     private void BreakThree()
     {
         Start(Master);

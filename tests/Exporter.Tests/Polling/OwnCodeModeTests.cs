@@ -56,4 +56,18 @@ public sealed class OwnCodeModeTests : SimulatedPolling
         Assert.NotEqual(0, exit);
         Assert.Contains("EC6P6Site needs 4: all writes would stop", admin.Screen, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void AGuardRefusesUnlessForcedWhileACodeModeIsUnknown()
+    {
+        using var admin = new AdminCliFixture(Site with { FirstLeader = 1 });
+        admin.Network = cluster => new RequestRecorder(cluster)
+        {
+            Instead = path => path == Definitions ? "\"[]\"" : null,
+        };
+
+        Assert.NotEqual(0, admin.Run("disk readonly on 5 --yes").Exit);
+        Assert.Contains("a code mode of the cluster is unknown", admin.Screen, StringComparison.Ordinal);
+        Assert.Equal(0, admin.Run("disk readonly on 5 --yes --force").Exit);
+    }
 }

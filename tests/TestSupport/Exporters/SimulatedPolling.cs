@@ -57,7 +57,19 @@ public abstract class SimulatedPolling : IDisposable
         Polled.Run(seconds);
     }
 
-    private protected static Task<HttpResponseMessage> Respond(HttpStatusCode status, string body, string? type = null)
+    /// <summary>Accepts the connection, and never responds.</summary>
+    internal static Task<HttpResponseMessage> Hang(HttpRequestMessage request, CancellationToken ct)
+    {
+        if (request.Options.TryGetValue(new(ClustermgrTransport.OnConnecting), out Action<bool>? onConnecting))
+        {
+            onConnecting!(true);
+        }
+        var answer = new TaskCompletionSource<HttpResponseMessage>();
+        ct.Register(() => answer.TrySetCanceled(ct));
+        return answer.Task;
+    }
+
+    internal static Task<HttpResponseMessage> Respond(HttpStatusCode status, string body, string? type = null)
     {
         var content = new ByteArrayContent(Encoding.UTF8.GetBytes(body));
         content.Headers.ContentType = type is null ? null : new(type);

@@ -33,6 +33,14 @@ public sealed record ClientAnalysis(
 
     public MemberAnalysis Raft => Storage.Raft;
 
+    /// <summary>Whether a new firewall keeps the exporter from all storage hosts, and no write shows that clients
+    /// pass.</summary>
+    public bool MayBeCutOff { get; private init; }
+
+    /// <summary>What gauges and views show of <see cref="WritesByMember"/>.</summary>
+    public ImmutableArray<ClientWrites?> ShownByMember =>
+        MayBeCutOff ? [.. WritesByMember.Select(writes => writes?.CanWrite is true ? null : writes)] : WritesByMember;
+
     /// <summary>Whether nothing stands in the way of clients, by the newest reading.</summary>
     public bool HaveRecovered => Latest is ({ Obstacle: null } or null, { Obstacle: null } or null);
 
@@ -158,6 +166,10 @@ public sealed record ClientAnalysis(
         inferred = AddUncounted(inferred, byMember, requests);
         DateTimeOffset? since = inferred?.Obstacle is null ? null : memory.RejectingSince ?? snapshot.At;
         var (writes, reads) = (ClientAnswers.Write(snapshot, inferred, since), ClientAnswers.Read(services));
+        var mayBeCutOff =
+            services.IsFirewallNew
+            && !requests.Writes.IsFresh
+            && !snapshot.CanaryTries.Any(tries => tries.Put.IsFailing is false);
         return new(
             storage,
             requests,
@@ -168,7 +180,10 @@ public sealed record ClientAnalysis(
             AddWrites(both => both.Writes),
             AddReads(both => both.Reads),
             (Doubt(AddWrites(both => both.Writes.Latest)), AddReads(both => both.Reads.Latest))
-        );
+        )
+        {
+            MayBeCutOff = mayBeCutOff,
+        };
 
         ClientAnswer? AddWrites(Func<(RequestVerdict Writes, RequestVerdict Reads), RequestVerdict> kind) =>
             Explain(storage, ClientAnswers.AddRequests(Widen(writes), requests, kind));
@@ -180,7 +195,7 @@ public sealed record ClientAnalysis(
         ClientAnswer? Doubt(ClientAnswer? answer) =>
             answer is { Obstacle: null, Tried: null }
             && !requests.Writes.Latest.IsFresh
-            && services.FindUnprovenBlobnodes().Count > 0
+            && (mayBeCutOff || services.FindUnprovenBlobnodes().Count > 0)
                 ? null
                 : answer;
 

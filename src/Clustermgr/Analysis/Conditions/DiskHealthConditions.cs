@@ -143,6 +143,7 @@ internal static class DiskHealthConditions
         return ConditionKind.DiskBroken.Decide(
             witnessed.Count > 0
                 || analysis.Health.Unidentified.Any()
+                || DiskFacts.GetUnlistedRepairs(analysis).Any()
                 || broken.Sum(row => (double)row.Disks) > waitingHung,
             isKnown: analysis.Statistics is not null && disks.ReadAt is not null && open.Count == 0,
             () =>
@@ -154,6 +155,9 @@ internal static class DiskHealthConditions
                     .. broken.Select(row =>
                         $"Waiting for repair: {Pluralizer.Count(row.Disks, $"{row.Type} disk")} in {row.Idc}."
                     ),
+                    .. DiskFacts
+                        .GetUnlistedRepairs(analysis)
+                        .Select(row => $"In repair: {Pluralizer.Count(row.Disks, "disk")} in {row.Idc}."),
                     .. from entry in snapshot.Switches
                     where
                         entry.Key == TaskReading.DiskRepair && broken.Exists(row => row.Type == ServiceRecord.Blobnode)

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Hosts;
@@ -7,13 +8,19 @@ namespace Clustermgr.Analysis.Conditions;
 
 internal static class HostConditions
 {
-    public static IEnumerable<Condition> Find(HostAnalysis analysis) =>
+    public static IEnumerable<Condition> Find(ClientAnalysis clients) =>
         [
-            .. FindProxiesDown(analysis),
-            .. FindServicesOffline(analysis),
-            .. FindBlobnodesDown(analysis),
-            .. FindSlow(analysis),
-            FindBlocked(analysis),
+            .. FindProxiesDown(clients.Services),
+            .. FindServicesOffline(clients.Services),
+            .. FindBlobnodesDown(clients.Services),
+            .. FindSlow(clients.Services),
+            clients.MayBeCutOff
+                ? ConditionKind.ConnectionsBlocked.Yes(
+                    "No blobnode, proxy or scheduler accepts the exporter's connections any more, although heartbeats arrive.",
+                    "Clients may be cut off too.",
+                    "Check the firewall of the storage hosts."
+                )
+                : FindBlocked(clients.Services),
         ];
 
     public static IEnumerable<Sentence> Describe(IEnumerable<HostState> hosts) =>

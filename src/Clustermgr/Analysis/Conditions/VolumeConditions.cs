@@ -16,7 +16,6 @@ internal static class VolumeConditions
             FindNoVolumes(analysis.Storage.Statistics),
             FindVolumesUnlocking(analysis.Storage),
             FindHostsShortOfChunks(analysis.Snapshot.HostChunks),
-            .. FindStaleData(analysis.Raft),
             FindVolumesNearLoss(volumes, ConditionKind.VolumeAtRisk, left => left <= 0),
             FindVolumesNearLoss(volumes, ConditionKind.VolumeOneLossLeft, left => left == 1),
             FindHighRisk(analysis, volumes),
@@ -135,27 +134,6 @@ internal static class VolumeConditions
                         ),
                 ]
         );
-
-    /// <summary>Finds disk or service lists that could not be read although the quorum works. The request counters of
-    /// an endpoint do not reveal this while its other requests succeed.</summary>
-    private static IEnumerable<Condition> FindStaleData(MemberAnalysis analysis)
-    {
-        var snapshot = analysis.Snapshot;
-        (Endpoint Endpoint, bool IsMissing)[] lists =
-        [
-            (Endpoint.Disks, snapshot.DisksAttempted && !DiskStates.Listed.All(snapshot.Disks.Has)),
-            (
-                Endpoint.Services,
-                snapshot is { ServicesAttempted: true, Services: { Services.IsEmpty: true, IsNoneRegistered: false } }
-            ),
-        ];
-        return ConditionKind.StaleData.DecideEach(
-            isKnown: true,
-            from list in lists
-            where list.IsMissing && snapshot.LinearizableReadUp is true && analysis.Leader is { Up: true }
-            select new Finding(new(Task: LabelNames.ToLabel(list.Endpoint)))
-        );
-    }
 
     private static Condition FindHostsShortOfChunks(HostChunks? chunks) =>
         ConditionKind.HostShortOfChunks.Decide(chunks?.Median is null ? null : !chunks.Sparse.IsEmpty, () =>

@@ -37,6 +37,14 @@ public static class DiskFacts
             .Select(row => (row.Type, row.Idc.Idc, Disks: row.Idc.Broken ?? 0))
             .Where(row => row.Disks > 0);
 
+    /// <summary>The blobnode disks in repair that only /stat shows, because the lists cannot be read.</summary>
+    internal static IEnumerable<(string Idc, long Disks)> GetUnlistedRepairs(DiskAnalysis analysis) =>
+        analysis.Snapshot is { DisksAttempted: true, Disks.ReadAt: null, LinearizableReadUp: true }
+            ? from idc in analysis.Statistics?.Blobnodes?.Idcs ?? []
+            where idc.Repairing > 0
+            select (idc.Idc, idc.Repairing!.Value)
+            : [];
+
     public static long? CountBroken(DiskAnalysis analysis) => Sum(analysis, (_, idc) => idc.Broken);
 
     /// <summary>Counts the disks that are failed, hung or being repaired.</summary>

@@ -169,8 +169,11 @@ public sealed class DiskHealths
 
     private static double GetMedian(IEnumerable<double> values) => values.Order().ElementAt((values.Count() - 1) / 2);
 
+    /// <summary>A disk without peers of its size is compared with the slowest size that has them.</summary>
     private IoWindow? FindPeers(DiskChunks disk) =>
-        _medians.Value.TryGetValue(GetSizeClass(disk), out var peers) ? peers : null;
+        _medians.Value.TryGetValue(GetSizeClass(disk), out var peers)
+            ? peers
+            : _medians.Value.Values.Cast<IoWindow?>().MaxBy(others => others!.Value.Milliseconds);
 
     private int CountActive() =>
         FindMeasured(io => io.Last is not null && !MayBeHeldBack(io.Id))

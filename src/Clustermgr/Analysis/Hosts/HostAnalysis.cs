@@ -12,7 +12,19 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
     /// <summary>An access service avoids a failed disk for a minute, and its counters are read over another.</summary>
     private static readonly TimeSpan AvoidedFor = TimeSpan.FromMinutes(3);
 
+    /// <summary>A firewall that has stayed for this long is taken to be meant.</summary>
+    internal static readonly TimeSpan FirewallIsMeantAfter = TimeSpan.FromDays(1);
+
     public ClusterSnapshot Snapshot => Raft.Snapshot;
+
+    /// <summary>Whether no process that once answered does now, although the heartbeats of blobnodes arrive.</summary>
+    internal bool IsFirewallNew =>
+        Snapshot.Hosts.Reached.Count == 0
+        && !Snapshot.AreAllMembersDown
+        && Snapshot.Hosts.All.RemoveAll(host => !host.Probes.HasAnswered) is [_, ..] known
+        && known.All(host => host.Probes.Verdict is not (ProbeOutcome.Answers or ProbeOutcome.Foreign))
+        && Snapshot.At - known.Max(host => host.Probes.FailingSince) < FirewallIsMeantAfter
+        && FindUnprovenBlobnodes().Count == 0;
 
     public static HostAnalysis Analyze(MemberAnalysis raft) =>
         new(raft, new(raft.Snapshot.Hosts, [.. raft.Snapshot.Hosts.Suspects.Select(host => Decide(raft, host))]));

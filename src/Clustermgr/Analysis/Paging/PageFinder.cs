@@ -2,6 +2,7 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Hosts;
 
 namespace Clustermgr.Analysis.Paging;
 
@@ -60,9 +61,9 @@ internal sealed class PageFinder(
         }
     }
 
-    private OutageSeries? FindLoop(ProcessKey process) =>
+    private OutageSeries? FindLoop(ProcessKey process, bool isSettled = false) =>
         analysis.Outages.GetValueOrDefault(process) is { IsLoop: true } loop
-        && analysis.Snapshot.At - loop.DownAt >= NextProbe
+        && (isSettled || analysis.Snapshot.At - loop.DownAt >= NextProbe)
             ? loop
             : null;
 
@@ -88,7 +89,13 @@ internal sealed class PageFinder(
             yield return new(GetDeadKey(access), PageTrigger.AccessDown, narrowed, ConditionKind.AccessUnresponsive)
             {
                 Scope = OutageScope.Local,
-                Loop = FindLoop(new(ProcessKey.Access, access)),
+                // Hangs can be short, and those of all access services are found in one round.
+                Loop = FindLoop(
+                    new(ProcessKey.Access, access),
+                    isSettled: analysis.Snapshot.Access.All.Any(one =>
+                        one.Name == access && one.Probes.Verdict == ProbeOutcome.Hung
+                    )
+                ),
                 MinDelay = analysis.Snapshot.Access.AreFromDns ? delay + DnsLag : delay,
             };
         }

@@ -160,6 +160,9 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                     : Snapshot.BrokenShardnodeDisks.IsEmpty
             let title = $"{Pluralizer.Count(row.Disks, $"{row.Type} disk", "is")} broken in {row.Idc}."
             select Unlisted(new(PageKind.DiskBroken, $"{row.Type} disks"), title).Waiting(listedWithin),
+            .. from row in DiskFacts.GetUnlistedRepairs(analysis.Storage)
+            let title = $"{Pluralizer.Count(row.Disks, "blobnode disk", "is")} in repair in {row.Idc}."
+            select Unlisted(new(PageKind.DiskBroken, "blobnode disks"), title).Waiting(listedWithin),
         ];
 
         PageCandidate Unlisted(PageKey key, string title) =>

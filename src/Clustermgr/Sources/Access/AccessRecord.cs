@@ -25,6 +25,9 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>Null until the service was asked.</summary>
     public AccessListing? Listing { get; init; }
 
+    /// <summary>Whether the last request for the listing has failed.</summary>
+    public bool IsListingUnread { get; init; }
+
     /// <summary>Why /metrics could not be read the last time; null if it could.</summary>
     public string? ReadFailure { get; init; }
 

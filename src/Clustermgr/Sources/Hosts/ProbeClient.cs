@@ -19,6 +19,8 @@ public sealed class ProbeClient(
     TimeProvider time
 )
 {
+    internal const string MetricsTimeout = "/metrics times out";
+
     /// <summary>A blobnode's /stat takes about 420 bytes per disk.</summary>
     private const int MaxBodyBytes = 1 << 20;
 
@@ -164,7 +166,7 @@ public sealed class ProbeClient(
                 {
                     HttpRequestException { StatusCode: { } status } => $"/metrics answers HTTP {(int)status}",
                     InvalidDataException => "/metrics is too large or invalid",
-                    TimeoutException => "/metrics times out",
+                    TimeoutException => MetricsTimeout,
                     _ => "/metrics cannot be reached",
                 }
             );
@@ -173,14 +175,7 @@ public sealed class ProbeClient(
         async Task<T> ReadAsync(CancellationToken stop)
         {
             using var response = await HttpApi.Create<IProbeReads>(transport, url).GetMetricsAsync(stop);
-            if (
-                response.EnsureSuccessStatusCode().Content.Headers
-                is { ContentLength: 0 }
-                    or { ContentType.MediaType: "text/html" }
-            )
-            {
-                throw new InvalidDataException("the response has no metrics");
-            }
+            response.EnsureSuccessStatusCode();
             var raw = await response.Content.ReadAsStreamAsync(stop);
             await using var body = response.Content.Headers.ContentEncoding.Contains("gzip")
                 ? new GZipStream(raw, CompressionMode.Decompress)

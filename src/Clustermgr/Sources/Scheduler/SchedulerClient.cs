@@ -24,11 +24,11 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
 
     /// <summary>Reads the statistics of the tasks that this scheduler runs itself.</summary>
     public Task<Answer<SchedulerReading>> GetStatsAsync(CancellationToken ct) =>
-        _caller.AskAsync(Stats, _api.GetStatsAsync, ct);
+        _caller.AskAsync(Stats, _api.GetStatsAsync, ct, "/stats");
 
     /// <summary>Reads the errors of a follower whose statistics are empty, as on v3.6.0.</summary>
     public Task<Answer<SchedulerReading>> GetMetricsAsync(CancellationToken ct) =>
-        _caller.AskAsync(Metrics, _api.GetMetricsAsync, ct);
+        _caller.AskAsync(Metrics, _api.GetMetricsAsync, ct, "/metrics");
 
     /// <summary>Reads the leading scheduler's task statistics. Followers forward this request to the leader.</summary>
     public async Task<Answer<SchedulerReading>> GetLeaderStatsAsync(CancellationToken ct)

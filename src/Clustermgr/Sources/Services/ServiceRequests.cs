@@ -12,7 +12,7 @@ public static class ServiceRequests
 
     /// <summary>Lists every registered instance of every service, including dead instances.</summary>
     public static Task<Answer<ServiceList>> ListServicesAsync(this ClustermgrClient client, CancellationToken ct) =>
-        client.AskAsync(Services, client.Get<IServiceReads>().ListAsync, ct);
+        client.AskAsync("/service/list", Services, client.Get<IServiceReads>().ListAsync, ct);
 
     /// <summary>Lists the live instances of one service.</summary>
     /// <param name="name">In upper case: BLOBNODE, PROXY, SCHEDULER, WORKER or SHARDNODE.</param>
@@ -20,7 +20,13 @@ public static class ServiceRequests
         this ClustermgrClient client,
         string name,
         CancellationToken ct
-    ) => client.AskAsync(Services, stop => client.Get<IServiceReads>().GetAsync(name, stop), ct);
+    ) =>
+        client.AskAsync(
+            $"/service/get?name={name}",
+            Services,
+            stop => client.Get<IServiceReads>().GetAsync(name, stop),
+            ct
+        );
 
     /// <param name="own">The definitions for names that CubeFS does not have built in.</param>
     public static Task<Answer<CodeModePolicies>> GetCodeModesAsync(
@@ -29,6 +35,7 @@ public static class ServiceRequests
         CancellationToken ct
     ) =>
         client.AskAsync(
+            $"/config/get?key={CodeModeParser.Key}",
             new ResponseFormat<CodeModePolicies>(
                 (ReadOnlyMemory<byte> body, out string reason) => CodeModeParser.Parse(body, own, out reason),
                 static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
@@ -38,5 +45,10 @@ public static class ServiceRequests
         );
 
     public static Task<Answer<CodeMode[]>> GetOwnCodeModesAsync(this ClustermgrClient client, CancellationToken ct) =>
-        client.AskAsync(OwnModes, stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.OwnKey, stop), ct);
+        client.AskAsync(
+            $"/config/get?key={CodeModeParser.OwnKey}",
+            OwnModes,
+            stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.OwnKey, stop),
+            ct
+        );
 }

@@ -13,6 +13,7 @@ public static class StatRequests
         CertificateValidity? certificate = null;
         bool? isAccepted = null;
         var answer = await client.AskAsync(
+            "/stat",
             Stat,
             async stop =>
             {
@@ -45,7 +46,7 @@ public static class StatRequests
             + "not headless; list each member by its own address";
         for (var connection = 0; connection < 8 && answer.Value is { } first; connection++)
         {
-            var next = await client.AskAsync(Stat, client.Get<IStatReads>().GetStatAndDisconnectAsync, ct);
+            var next = await client.AskAsync("/stat", Stat, client.Get<IStatReads>().GetStatAndDisconnectAsync, ct);
             if (next.Value is null)
             {
                 break;

@@ -14,7 +14,7 @@ public static class SwitchRequests
         this ClustermgrClient client,
         string key,
         CancellationToken ct
-    ) => client.AskAsync(Switch, stop => client.Get<IConfigReads>().GetAsync(key, stop), ct);
+    ) => client.AskAsync($"/config/get?key={key}", Switch, stop => client.Get<IConfigReads>().GetAsync(key, stop), ct);
 
     /// <summary>Only clustermgr's own 404 means that the key is unset; the 404 of an unknown path, or of a proxy, does
     /// not.</summary>

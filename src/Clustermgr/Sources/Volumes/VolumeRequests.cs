@@ -33,6 +33,7 @@ public static class VolumeRequests
         int count = ClustermgrClient.BatchSize
     ) =>
         client.AskAsync(
+            "/volume/list",
             units ? VolumesWithUnits : Volumes,
             stop => client.Get<IVolumeReads>().ListAsync(count, ClustermgrClient.GetMarker(marker), stop),
             ct
@@ -42,10 +43,22 @@ public static class VolumeRequests
     public static Task<Answer<VolumeBatch>> ListActiveVolumesAsync(
         this ClustermgrClient client,
         CancellationToken ct
-    ) => client.AskAsync(ActiveVolumes, stop => client.Get<IVolumeReads>().ListByStatusAsync(Active, stop), ct);
+    ) =>
+        client.AskAsync(
+            "/v2/volume/list?status=2",
+            ActiveVolumes,
+            stop => client.Get<IVolumeReads>().ListByStatusAsync(Active, stop),
+            ct
+        );
 
     public static Task<Answer<VolumeBatch>> ListUnlockingVolumesAsync(
         this ClustermgrClient client,
         CancellationToken ct
-    ) => client.AskAsync(Volumes, stop => client.Get<IVolumeReads>().ListByStatusAsync(Unlocking, stop), ct);
+    ) =>
+        client.AskAsync(
+            "/v2/volume/list?status=4",
+            Volumes,
+            stop => client.Get<IVolumeReads>().ListByStatusAsync(Unlocking, stop),
+            ct
+        );
 }

@@ -43,6 +43,9 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
 
     public bool Polls(ClusterConfig cluster) => Clusters.GetValueOrDefault(cluster.Name)?.Facts.Polls(cluster) is true;
 
+    public bool WatchesAll(ClusterConfig cluster) =>
+        Clusters.GetValueOrDefault(cluster.Name)?.Facts.WatchesAll(cluster) is true;
+
     /// <summary>Null for a sidecar that polls only its own member.</summary>
     public WatchedCluster? FindReport(string cluster) =>
         Clusters.GetValueOrDefault(cluster) is { Facts.PollsOneMember: false, Report: { } report } page

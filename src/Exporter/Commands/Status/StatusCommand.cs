@@ -191,7 +191,9 @@ internal static class StatusCommand
             exporter.IsGuessed && !fetched.Polls(cluster) ? null : fetched.ForCluster(cluster.Name);
 
         IClusterReport? FindReport(ClusterConfig cluster) =>
-            options.Scans ? null : FindAlerts(cluster)?.FindReport(cluster.Name);
+            options.Scans || (exporter.IsGuessed && !fetched.WatchesAll(cluster))
+                ? null
+                : FindAlerts(cluster)?.FindReport(cluster.Name);
     }
 
     private static StatusReport AddAlerts(StatusReport report, ExporterAlerts? alerts) =>

@@ -178,7 +178,7 @@ internal sealed class StatusPoll(
         {
             report = report.WithUnread([.. unread.Distinct()]);
         }
-        report = report.CheckSample();
+        report = report.CheckSample().CheckSources();
         var alerts = OneOffCheck.Evaluate(_rules, report.Analysis);
         return report with { Status = report.Status with { Evaluated = alerts } };
 

@@ -85,6 +85,12 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             "ask a running exporter with --exporter=URL, or raise the timeout"
         );
 
+    /// <summary>Withdraws the all-clear if a request has failed, unless the report says so already.</summary>
+    public StatusReport CheckSources() =>
+        Doubt is null && Analysis.Raft.Leader is not null && Analysis.Snapshot.Unread is [var first, ..]
+            ? WithDoubt(first.Text, "see the runbook StaleData")
+            : this;
+
     /// <summary>Withdraws the all-clear if every write of the sample has failed, and they were too few to prove an
     /// outage.</summary>
     public StatusReport CheckSample() =>

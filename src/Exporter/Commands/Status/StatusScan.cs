@@ -80,6 +80,10 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
                 "whether enough hosts would remain for writes is not known: the disks or code modes cannot be read"
             );
         }
+        Notes.AddRange(
+            from source in before.Snapshot.Unread
+            select $"what the removal would cost is not fully known: {source.Text}"
+        );
         foreach (var unmatched in impact.Unmatched)
         {
             if (_registered.Contains(unmatched))

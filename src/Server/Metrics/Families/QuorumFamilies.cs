@@ -70,7 +70,7 @@ internal static class QuorumFamilies
             "If the value is 0, clustermgr_client_write_obstacle_info has the reason. Writable means that read_only "
                 + "is false and writable_space is above 0. Absent while the member does not answer, and in a "
                 + "cluster without disks.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
+            analysis => analysis.Snapshot.Members.Zip(analysis.Clients.ShownByMember),
             (lines, memberWrites) => lines.Add(memberWrites.Second?.CanWrite, memberWrites.First.Name)
         ),
         PerCluster(
@@ -101,7 +101,7 @@ internal static class QuorumFamilies
                 + "`volumes` (no volume can be allocated, and disks have expired), no_volume (all volumes are "
                 + "locked, or none exists), `uncounted` (the member has started empty), or read_only. Each IDC that "
                 + "lacks hosts or disks has its own series.",
-            analysis => analysis.Snapshot.Members.Zip(analysis.Clients.WritesByMember),
+            analysis => analysis.Snapshot.Members.Zip(analysis.Clients.ShownByMember),
             (lines, memberWrites) =>
             {
                 if (memberWrites.Second is { CanWrite: false, Obstacle: { } obstacle, Idcs: var idcs })

@@ -32,7 +32,7 @@ internal sealed class MemberDocument(ClusterAnalysis analysis, int index)
     public ulong? LagEntries => analysis.Raft.GetLag(Member);
     public bool? ReadOnly => Member.Reading?.ReadOnly;
     public bool? SafeToRestart => analysis.Raft.SafeToRestart[index];
-    public bool? ClientsCanWrite => analysis.Clients.WritesByMember.ElementAtOrDefault(index)?.CanWrite;
+    public bool? ClientsCanWrite => analysis.Clients.ShownByMember.ElementAtOrDefault(index)?.CanWrite;
     public long LeaderChanges => Member.LeaderChanges;
     public string? CertificateExpiresAt => JsonText.FormatTime(Member.Reading?.Certificate?.ExpiresAt);
 }

@@ -11,6 +11,9 @@ internal sealed class RequestsDocument(ClientRequests requests)
     public double? ReadsPerSecond => requests.GetRate(traffic => traffic.Reads).PerSecond;
     public double? FailedWriteShare => requests.GetRate(traffic => traffic.Writes).FailedShare;
     public double? FailedReadShare => requests.GetRate(traffic => traffic.Reads).FailedShare;
+    public IEnumerable<string> Services =>
+        requests.Snapshot.Access.All.Where(access => !access.IsCanary).Select(access => access.Name);
+
     public string Unmeasured => $"{requests.DescribeGap()}";
 
     /// <summary>The shares that fail, such as "100% of writes, 0% of reads"; null without requests.</summary>
