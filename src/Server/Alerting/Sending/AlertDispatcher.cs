@@ -86,7 +86,10 @@ internal sealed class AlertDispatcher
             site.Page is null ? ""
                 : name == Alert.AllClusters ? site.Page.AbsoluteUri
                 : new Uri(site.Page, $"?cluster={Uri.EscapeDataString(name)}").AbsoluteUri
-        );
+        )
+        {
+            IsPage = cluster.Rules.GetSeverity(alert.Labels["severity"]) == Severity.Page,
+        };
     }
 
     /// <summary>Whether Prometheus has been scraping for long enough to send this alert itself.</summary>

@@ -25,6 +25,8 @@ internal sealed record AlertMessage(
 
     public Renewal Renewal { get; init; }
 
+    public bool IsPage { get; init; }
+
     /// <summary>Whether the alert was posted, or is about to be, and Alertmanager has not confirmed it.</summary>
     public bool IsUnconfirmed { get; init; }
 

@@ -235,7 +235,7 @@ internal sealed class AlertmanagerSender(
         double now;
         lock (_gate)
         {
-            due = [.. recipient.Delivered.GetDue().Take(MaxBatchSize)];
+            due = recipient.Delivered.GetBatch(MaxBatchSize);
             // Empty requests between the resends could send each of those to the same backend of a load balancer.
             var isTested = recipient.IsAccepting && _firing.Now - recipient.SentAt <= DeliveredAlerts.ResendSeconds;
             var needsTest = recipient.IsDue && !isTested;

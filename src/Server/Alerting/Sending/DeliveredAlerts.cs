@@ -60,8 +60,9 @@ internal sealed class DeliveredAlerts
         }
     }
 
-    /// <summary>Returns the messages to send now, built from the latest alerts so that no stale state is
-    /// sent.</summary>
+    /// <summary>Returns the messages to send now, built from the latest alerts so that no stale state is sent. A slow
+    /// Alertmanager never gets through them all, so clusters with an unsent page come first, then the longest
+    /// waiting.</summary>
     public IEnumerable<AlertMessage> GetDue() =>
         _firing
             .Alerts.Values.Where(IsDue)
@@ -78,7 +79,22 @@ internal sealed class DeliveredAlerts
                     Resolved = true,
                 }
             )
-            .OrderBy(alert => alert.Cluster, StringComparer.Ordinal);
+            .GroupBy(alert => alert.Cluster)
+            .OrderBy(cluster =>
+                !cluster.Any(alert => alert is { IsPage: true, Resolved: false } && FindSentAt(alert) is null)
+            )
+            .ThenBy(cluster => cluster.Min(alert => FindSentAt(alert) ?? double.MinValue))
+            .ThenBy(cluster => cluster.Key, StringComparer.Ordinal)
+            .SelectMany(cluster => cluster);
+
+    /// <summary>Returns the first of the due messages. Only a cluster that fills a batch alone is split.</summary>
+    public List<AlertMessage> GetBatch(int size)
+    {
+        List<AlertMessage> due = [.. GetDue().Take(size + 1)];
+        return due.Count <= size ? due
+            : due[0].Cluster == due[size].Cluster ? due[..size]
+            : due.FindAll(alert => alert.Cluster != due[size].Cluster);
+    }
 
     /// <summary>Tracks alerts that may have arrived, so that they are resolved later. They stay due.</summary>
     public void AddUnconfirmed(IEnumerable<AlertMessage> alerts, double now) =>
@@ -124,6 +140,13 @@ internal sealed class DeliveredAlerts
         }
         return IsResendDue(delivered) && (isOpen || alert.Sending == SendPolicy.Always);
     }
+
+    /// <summary>Null unless Alertmanager has confirmed the message in its present state.</summary>
+    private double? FindSentAt(AlertMessage alert) =>
+        _delivered.GetValueOrDefault(alert.Key) is { Message.IsUnconfirmed: false } delivered
+        && delivered.Message.Resolved == alert.Resolved
+            ? delivered.At
+            : null;
 
     private bool IsResendDue(Delivery delivered) =>
         delivered.IsResentEarly || _firing.Now - delivered.At >= ResendSeconds;
