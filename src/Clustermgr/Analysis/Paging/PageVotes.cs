@@ -10,6 +10,11 @@ internal sealed class PageVotes(ConditionAnalysis analysis, SidecarPages sidecar
     /// <summary>Bounds the number of series.</summary>
     private const int MaxHandledDisks = 50;
 
+    private static readonly TimeSpan RequestsVoteFor = TimeSpan.FromMinutes(2);
+
+    /// <summary>An exporter that has run for this long has seen every wave that can extend a hold-down.</summary>
+    private static readonly TimeSpan KnowsWavesAfter = TimeSpan.FromMinutes(20);
+
     private static readonly PageKey[] Kinds = [.. Enum.GetValues<PageKind>().Select(kind => new PageKey(kind))];
 
     /// <summary>A process that has started without a leader waits for the hold-down, as the exporters that have paged
@@ -29,7 +34,8 @@ internal sealed class PageVotes(ConditionAnalysis analysis, SidecarPages sidecar
             .Where(all => evidence.CanRuleOut(all.Kind) && !undecided.Exists(key => key.Kind == all.Kind))
             .Where(all => all.Kind != PageKind.QuorumDown || list.At >= list.QuorumVoteFrom)
             .Concat(
-                list.Resolved.Where(page => evidence.CanSee(page) && !HasCrashedSince(page)).Select(page => page.Key)
+                list.Resolved.Where(page => evidence.CanSee(page) && !HasCrashedSince(page) && !Abstains(page))
+                    .Select(page => page.Key)
             )
             .Concat(evidence.Working.Except(FindUnsteady()))
             .Concat(evidence.CanSee(PageKind.DiskBroken) ? FindHandledDisks(current) : [])
@@ -72,6 +78,14 @@ internal sealed class PageVotes(ConditionAnalysis analysis, SidecarPages sidecar
                 series.Count > 1 || analysis.Snapshot.At - series.UpAt < analysis.Snapshot.Settings.Paging.HoldDown
             )
             .SelectMany(series => sidecar.GetKeys(series.Process));
+
+    /// <summary>Another exporter may measure other access services, so a vote on requests must end soon. That is safe
+    /// unless a replica can have a longer hold-down for the same fault.</summary>
+    private bool Abstains(Page resolved) =>
+        resolved.Key.IsAboutRequests
+        && resolved.HoldDown == analysis.Snapshot.Settings.Paging.HoldDown
+        && resolved.Since - analysis.Snapshot.BeganAt >= KnowsWavesAfter
+        && analysis.Snapshot.At - resolved.GoneSince > resolved.HoldDown + RequestsVoteFor;
 
     private bool HasCrashedSince(Page resolved) =>
         analysis.Outages.Values.Any(series =>
