@@ -24,6 +24,10 @@ internal sealed class ExporterParts : IAsyncDisposable
         var (log, time, resolver) = (setup.Log, setup.Time, new NameResolver());
         _setup = setup;
         _storage = setup.ClaimedStorage ?? (setup.Options.StoragePath is { } path ? new(path, log) : null);
+        if (_storage?.TryLock() is true)
+        {
+            StorageOwner.Record(_storage, string.Join(' ', setup.Options.Listen));
+        }
         _time = new(time);
         Telemetry = new(() => Config!.State, () => ProcessReading.Read())
         {

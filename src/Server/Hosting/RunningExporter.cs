@@ -38,7 +38,14 @@ internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup
         AlertingConfig? alerting = null
     )
     {
-        var claimed = options.DefaultStoragePath is { } path ? StorageDirectory.Claim(path, log) : null;
+        var claimed = options.DefaultStoragePath is { } path
+            ? StorageDirectory.Claim(
+                path,
+                string.Join(' ', options.Listen),
+                config.Clusters.Select(cluster => cluster.Name),
+                log
+            )
+            : null;
         options = claimed is null ? options : options with { StoragePath = options.DefaultStoragePath };
         var setup = new ExporterSetup(config, options, log, time)
         {
@@ -56,6 +63,7 @@ internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup
             log
         );
         var running = new RunningExporter(server, setup);
+
         running._config.WatchWebConfig(options.WebConfigFile, access);
         return running;
     }

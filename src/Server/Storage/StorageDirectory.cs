@@ -24,12 +24,22 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
     /// <summary>The clock by which a write counts as hung.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>Locks a directory that nobody has named; null if it is missing, another user's, or in use. Root may
-    /// write to the directory of a service, and would erase the state of its clusters.</summary>
-    public static StorageDirectory? Claim(string directory, ILogger log)
+    /// <summary>Locks a directory that nobody has named; null if it is missing, in use, or another user's or
+    /// exporter's. Root may write to the directory of a service, and would erase the state of its clusters.</summary>
+    /// <param name="listen">The addresses of this exporter's web server.</param>
+    public static StorageDirectory? Claim(string directory, string listen, IEnumerable<string> clusters, ILogger log)
     {
         if (!Directory.Exists(directory) || FileOwner.Find(directory)?.User != FileOwner.OfProcess?.User)
         {
+            return null;
+        }
+        if (StorageOwner.FindOther(directory, listen, clusters) is { } owner)
+        {
+            log.Warning(
+                "{Directory:l} has the state of the exporter at {Owner:l}, so nothing is saved; give this one its own --storage.path",
+                directory,
+                owner
+            );
             return null;
         }
         var storage = new StorageDirectory(directory, log);

@@ -24,6 +24,29 @@ public sealed class DefaultStorageTests : IDisposable
         Assert.Equal((null, _folder.Path), (await FindStorageAsync(second), await FindStorageAsync(third)));
     }
 
+    [Theory]
+    [InlineData("b", "127.0.0.2:0", true, false)]
+    [InlineData("b", "127.0.0.1:0", true, true)]
+    [InlineData("a", "127.0.0.2:0", true, true)]
+    [InlineData("b", "127.0.0.2:0", false, true)]
+    public async Task TheDirectoryIsAnotherExportersOnlyIfAddressAndClustersDiffer(
+        string cluster,
+        string listen,
+        bool hasAddress,
+        bool isUsed
+    )
+    {
+        await (await StartAsync(_folder.Path)).DisposeAsync();
+        if (!hasAddress)
+        {
+            File.Delete(Path.Combine(_folder.Path, "listen-address"));
+        }
+
+        await using var next = await StartAsync(_folder.Path, cluster, listen);
+
+        Assert.Equal(isUsed ? _folder.Path : null, await FindStorageAsync(next));
+    }
+
     [Fact]
     public async Task AMissingDirectoryIsNotCreated()
     {
@@ -42,7 +65,7 @@ public sealed class DefaultStorageTests : IDisposable
             chown.WaitForExit();
         }
 
-        using var claimed = StorageDirectory.Claim(_folder.Path, Logger.None);
+        using var claimed = StorageDirectory.Claim(_folder.Path, "", [], Logger.None);
 
         Assert.Null(claimed);
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
@@ -54,10 +77,14 @@ public sealed class DefaultStorageTests : IDisposable
         return (await client.GetExporterAsync(TestContext.Current.CancellationToken)).StoragePath;
     }
 
-    private static Task<RunningExporter> StartAsync(string directory) =>
+    private static Task<RunningExporter> StartAsync(
+        string directory,
+        string cluster = "a",
+        string listen = "127.0.0.1:0"
+    ) =>
         RunningExporter.StartAsync(
-            new() { Clusters = [PollingFixture.Cluster("a", "abc")] },
-            new([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics") { DefaultStoragePath = directory },
+            new() { Clusters = [PollingFixture.Cluster(cluster, "abc")] },
+            new([ListenAddress.Parse(listen, _ => [], out _)!], "/metrics") { DefaultStoragePath = directory },
             Logger.None,
             new FakeTimeProvider(),
             descriptors: null

@@ -8,7 +8,7 @@ internal sealed record FaultDocument(int Version, ImmutableArray<SavedFaults> Cl
 /// <summary>Saves <see cref="SavedFaults"/> within five seconds of a change.</summary>
 internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry registry, TimeProvider time)
     : ClusterFile<FaultDocument>(
-        "faults.json",
+        Name,
         FaultJson.Default.FaultDocument,
         storage,
         registry,
@@ -16,6 +16,8 @@ internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry regist
         time
     )
 {
+    public const string Name = "faults.json";
+
     protected override void Restore(FaultDocument document)
     {
         Require(document.Version == Version, $"its version is not {Version}");

@@ -1,0 +1,34 @@
+using System.Text;
+using System.Text.Json;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Alerting.State;
+
+namespace ClustermgrExporter.Storage;
+
+/// <summary>Tells whose state a directory has. An exporter that loads the alerts of another resolves them.</summary>
+internal static class StorageOwner
+{
+    private const string AddressFile = "listen-address";
+
+    public static void Record(StorageDirectory storage, string listen) =>
+        storage.TryWrite(AddressFile, Encoding.UTF8.GetBytes(listen + "\n"));
+
+    /// <summary>Returns the address of the exporter that wrote the directory, if it had another address and none of
+    /// these clusters. A site may change either of the two.</summary>
+    public static string? FindOther(string directory, string listen, IEnumerable<string> clusters)
+    {
+        try
+        {
+            var owner = File.ReadAllText(Path.Combine(directory, AddressFile)).Trim();
+            var faults = File.ReadAllBytes(Path.Combine(directory, FaultFile.Name));
+            var stored = StoredJson
+                .Read(faults, FaultJson.Default.FaultDocument)
+                .Clusters.Select(saved => saved.Cluster);
+            return owner == listen || stored.Intersect(clusters).Any() ? null : TextSanitizer.Clean(owner);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        {
+            return null; // 2.0.0 recorded no address
+        }
+    }
+}
