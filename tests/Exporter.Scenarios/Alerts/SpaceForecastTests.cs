@@ -55,7 +55,20 @@ public sealed class SpaceForecastTests
             Play(96, Fill(writable, at => at is >= 50 and < 52 ? 12.5 : 0)).Any(alert => alert.Alert == Page)
         );
 
-    /// <summary>1.12.0 paged after 3.4 hours of such writes, and after 4.25 if it had only just started.</summary>
+    [Fact]
+    public void ALongerThresholdInDaysPagesThatEarly()
+    {
+        var text = BuiltInRules
+            .Read()
+            .Replace("< 2 # threshold: days", "< 7 # threshold: days", StringComparison.Ordinal);
+
+        var page = Scrape(144, Fill(90, _ => 8.0 / 24))
+            .EvaluateApart(SelectRules(AlertRules.Parse(text, "rules.yaml")))
+            .Firings.Single(alert => alert.Alert == Page);
+
+        Assert.InRange((90.0 / 8) - page.From.TotalDays, 6.8, 7.1);
+    }
+
     [Theory]
     [InlineData(0, 4.25)]
     [InlineData(10, 3.4)]
