@@ -86,6 +86,9 @@ internal static class UiMessages
     public static Message WritableShare(string? percent, string capacity) =>
         Of($"{percent} of the {capacity} that user data can fill");
 
+    public static Message FullInByDay(Message share, Message time) =>
+        Of($"{share}; full in {time} at the recent daily growth");
+
     public static Message FullIn(Message share, Message time) => Of($"{share}; full in {time} at the last hour's rate");
 
     // Sections and tables

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ClustermgrExporter.Alerting.Evaluation;
 
 namespace ClustermgrExporter.Scenarios.Alerts;
 
@@ -79,6 +80,31 @@ public sealed class SpaceForecastTests
             2,
             within
         );
+
+    [Theory]
+    [InlineData(3, true, 9)]
+    [InlineData(0, false, 36 * 24 / 12)]
+    public void TheStatusPageGetsTheShorterForecast(double lastRate, bool isByLastHour, double hoursLeft)
+    {
+        var evaluator = new ClusterRuleEvaluator(Rules, new(), null);
+        var space = Fill(60, at => at < 48 ? 0.5 : lastRate);
+        var at = evaluator.CreateInstant(0, IncidentRun.StartTime);
+        for (var step = 0; step <= 51 * StepsPerHour; step++)
+        {
+            var hours = (double)step / StepsPerHour;
+            var sample = evaluator.Store.Times.Add(hours * 3600, Rules.MaxLookbackSeconds);
+            foreach (var (kind, percent) in space(hours)!.Series)
+            {
+                var labels = evaluator.InternLabels([new("cluster", "a"), new("node_type", "blobnode")]);
+                evaluator.Store.Add($"clustermgr_space_{kind}_bytes", labels, sample, percent);
+            }
+            evaluator.Evaluate(at = evaluator.CreateInstant(sample, IncidentRun.StartTime.AddHours(hours)));
+        }
+
+        var forecast = evaluator.Listing.GetResult([], at, IncidentRun.StartTime).SpaceLasts!;
+
+        Assert.Equal((isByLastHour, hoursLeft), (forecast.IsByLastHour, Math.Round(forecast.Seconds / 3600)));
+    }
 
     /// <summary>The host has a fifteenth of the space, and of the data.</summary>
     [Theory]
@@ -215,15 +241,7 @@ public sealed class SpaceForecastTests
         for (var step = 0; step <= hours * StepsPerHour; step++)
         {
             input.Add(
-                space((double)step / StepsPerHour) is var (used, total)
-                    ?
-                    [
-                        Line("total", total),
-                        Line("used", used),
-                        Line("free", total - used),
-                        Line("writable", total - used),
-                    ]
-                    : []
+                space((double)step / StepsPerHour)?.Series.Select(series => Line(series.Kind, series.Percent)) ?? []
             );
         }
         return input;
@@ -240,5 +258,9 @@ public sealed class SpaceForecastTests
             all.All.Where(rule => rule.ShortName is Page or Ticket).SelectMany(all.GetChain).ToHashSet().Contains
         );
 
-    private sealed record Space(double Used, double Total);
+    private sealed record Space(double Used, double Total)
+    {
+        public (string Kind, double Percent)[] Series =>
+            [("total", Total), ("used", Used), ("free", Total - Used), ("writable", Total - Used)];
+    }
 }

@@ -47,11 +47,22 @@ internal sealed class AlertListing(ClusterRuleEvaluator evaluator)
         {
             Outranked = [.. namesakes.SelectMany(same => same.Skip(1))],
             PagesWithoutFor = evaluator.Rules.PagesWithoutFor,
-            SpaceLastsSeconds = at
-                .Store.Find("cluster_node_type:clustermgr_space_lasts:seconds")
-                .Find(series => series.Labels["node_type"] == "blobnode")
-                ?.At(at.Sample),
+            SpaceLasts = FindShorterForecast(at),
         };
+    }
+
+    private static SpaceForecast? FindShorterForecast(Instant at)
+    {
+        var byDay = Find("cluster_node_type:clustermgr_space_lasts:seconds");
+        var byHour = Find("cubefs_cluster_node_type:clustermgr_space_filled:ratio1h") is > 0 and var growth
+            ? 3600 * Find("cluster_node_type:clustermgr_space_writable:ratio") / growth
+            : null;
+        return byHour is { } sooner && !(byDay <= sooner) ? new(sooner, IsByLastHour: true)
+            : byDay is { } seconds ? new(seconds, IsByLastHour: false)
+            : null;
+
+        double? Find(string name) =>
+            at.Store.Find(name).Find(series => series.Labels["node_type"] == "blobnode")?.At(at.Sample);
     }
 
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>

@@ -22,7 +22,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
 
     /// <summary>The forecast of WritableSpaceRunway for the blobnodes; null during the first day, or without
     /// growth.</summary>
-    public double? SpaceLastsSeconds { get; init; }
+    public SpaceForecast? SpaceLasts { get; init; }
 
     /// <summary>Whether a page of the analysis wakes somebody. False if the site has dropped or demoted it.</summary>
     public bool Delivers(Page page) => FindRule(page) is not null;
@@ -83,3 +83,6 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
             ["disk_id"] = key.Disk,
         };
 }
+
+/// <param name="IsByLastHour">True at the growth of the last hour, false at that of the busiest recent day.</param>
+internal sealed record SpaceForecast(double Seconds, bool IsByLastHour);

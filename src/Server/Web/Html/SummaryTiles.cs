@@ -9,6 +9,7 @@ using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 
@@ -20,7 +21,7 @@ internal static class SummaryTiles
 
     private static readonly TimeSpan MaxTimeLeft = TimeSpan.FromDays(365);
 
-    public static Markup Render(ClusterAnalysis analysis, double? spaceLastsSeconds)
+    public static Markup Render(ClusterAnalysis analysis, SpaceForecast? spaceLasts)
     {
         var (up, members) = analysis.Raft.CountMembers();
         var broken = DiskFacts.CountOutOfService(analysis.Storage);
@@ -43,7 +44,7 @@ internal static class SummaryTiles
                 highlightDetail: silent > 0
             ),
             Switches(analysis.Snapshot),
-            Writable(analysis, spaceLastsSeconds),
+            Writable(analysis, spaceLasts),
         ]);
     }
 
@@ -115,7 +116,7 @@ internal static class SummaryTiles
         );
     }
 
-    private static Markup Writable(ClusterAnalysis analysis, double? lastsSeconds)
+    private static Markup Writable(ClusterAnalysis analysis, SpaceForecast? forecast)
     {
         var space = analysis.Raft.Leader?.Reading?.Blobnodes;
         var share =
@@ -123,13 +124,15 @@ internal static class SummaryTiles
             : DiskFacts.GetCapacity(analysis.Storage) is { } capacity && space?.Writable is { } writable
                 ? UiMessages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
             : Message.Verbatim("");
-        TimeSpan? left = lastsSeconds is { } seconds
+        TimeSpan? left = forecast is { Seconds: var seconds }
             ? TimeSpan.FromSeconds(Math.Min(seconds, MaxTimeLeft.TotalSeconds))
             : null;
         return Tile(
             UiMessages.Writable,
             HtmlText.Bytes(space?.Writable),
-            left is { } time ? UiMessages.FullIn(share, FormatTimeLeft(time)) : share,
+            left is not { } time ? share
+                : forecast!.IsByLastHour ? UiMessages.FullIn(share, FormatTimeLeft(time))
+                : UiMessages.FullInByDay(share, FormatTimeLeft(time)),
             space is { Writable: 0, Total: > 0 } || left < LowTimeLeft
         );
     }
