@@ -74,6 +74,9 @@ groups:
           {{- with . | sortByLabel "title" | first }}{{ label "title" . }}. {{ label "advice" . }}{{ end }}
         {{- else }}The status page and the runbook say what to do. While no exporter can confirm this page, it is held:
           see "A page that is held" in alerting.md.{{ end }}'
+      impact: '{{ printf "max(last_over_time(
+          clustermgr_page_impact{cluster=%q,exported_cluster=%q,page=%q,subject=%q}[1m])) or vector(2)"
+          $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") | query | first | value }}'
       command: '{{ $calls := printf "clustermgr_command_info{cluster=%q,exported_cluster=%q}"
           $labels.cluster (or $labels.exported_cluster "") | query | sortByLabel "program" }}
         {{- with $calls }}{{ . | first | label "program" }}{{ else }}clustermgr-exporter{{ end }}
@@ -235,6 +238,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
+      impact: '3'
       summary: '{{ or $labels.exported_cluster $labels.cluster }} is running out of space:
         {{ $value | humanizePercentage }} writable'
       description: 'Little {{ $labels.node_type }} space is left, or it soon runs out at the recent rate.
@@ -249,6 +253,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
+      impact: '6'
       summary: '{{ $labels.member }} of {{ or $labels.exported_cluster $labels.cluster }} has lost committed entries'
       description: 'Its commit index is lower than within the last hour: its log or its disk has lost data.
         It must not become leader.'
@@ -264,6 +269,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
+      impact: '6'
       summary: 'blobs of {{ or $labels.exported_cluster $labels.cluster }} cannot be rebuilt'
       description: 'Shard repair keeps finding too few shards of a blob. Do not pull or wipe any disk.'
 
@@ -357,6 +363,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
+      impact: '1'
       summary: '{{ $info := printf "clustermgr_ticket{cluster=%q,exported_cluster=%q,title!=\"\",ticket=%q,subject=%q}"
         $labels.cluster (or $labels.exported_cluster "") $labels.ticket (or $labels.subject "") }}
         {{- with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | first | label "title" }}

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
+using ClustermgrExporter.Alerting.Sending;
 using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.EndToEnd;
@@ -22,6 +23,11 @@ public sealed class NotificationTests
     ];
 
     private readonly ConcurrentQueue<(string Path, JsonNode Body)> _posted = [];
+
+    /// <summary>The rules supply the impact and the links. Only the texts are made longer.</summary>
+    private readonly Dictionary<string, AlertMessage> _real = DirectAlerts.Play(
+        Incidents.Named("repair-has-no-target")
+    );
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -117,13 +123,11 @@ public sealed class NotificationTests
                     severity = "critical",
                     host = host.Length > 0 ? host : "none",
                 },
-                annotations = new
+                annotations = new Dictionary<string, string>(_real[title == Title ? name : "DiskBroken"].Annotations)
                 {
-                    summary = $"prod: {title}",
-                    impact = title == Title ? "5" : "2",
-                    description = $"{title}. Start it. {string.Concat(Enumerable.Repeat("One more detail. ", 300))}",
-                    runbook_url = $"http://exporter:19998/runbooks.md#clustermgr{name.ToLowerInvariant()}",
-                    dashboard_url = "http://exporter:19998/?cluster=prod",
+                    ["summary"] = $"prod: {title}",
+                    ["description"] =
+                        $"{title}. Start it. {string.Concat(Enumerable.Repeat("One more detail. ", 300))}",
                 },
                 startsAt = "2026-01-01T00:00:00Z",
                 endsAt,

@@ -69,6 +69,10 @@ public sealed record Page(
     [JsonIgnore]
     public (Impact Impact, string Title)? Worst { get; internal init; }
 
+    /// <summary>The impact when the fault was last seen.</summary>
+    [JsonIgnore]
+    public Impact Impact { get; internal init; } = Impact.LessRedundancy;
+
     /// <summary>When the hold-down began; null before that.</summary>
     internal DateTimeOffset? GoneSince { get; init; }
 

@@ -150,6 +150,15 @@ internal sealed class Pager(
         return page with
         {
             Title = title,
+            Impact = incident?.Impact
+                ?? page.Key.Kind switch
+                {
+                    PageKind.DataAtRisk => Impact.DataAtRisk,
+                    PageKind.AllClientsFail => Impact.AllClients,
+                    PageKind.SomeClientsFail => Impact.SomeClients,
+                    PageKind.QuorumDown => Impact.ClientsSoon,
+                    _ => Impact.LessRedundancy,
+                },
             Worst = page.Worst?.Impact < impact ? page.Worst : (impact, title),
             Advice = incident?.Advise(sentences) ?? Incident.Join(sentences.Skip(1)),
             Cause = seen[0].Incident?.Cause,

@@ -54,6 +54,15 @@ internal static class PageFamilies
                 }
             }
         ),
+        Each(
+            "clustermgr_page_impact",
+            Labels,
+            "Impact of each paging alert that is firing, from 1 (none) to 6 (data is at risk). 0 once its fault is gone.",
+            "See clustermgr_incident for what 1 to 6 mean.",
+            analysis => analysis.Paging.Open,
+            (lines, page) =>
+                lines.Add(page.State == PageState.Recovering ? 0 : Impact.None + 1 - page.Impact, GetLabels(page.Key))
+        ),
         Lines(
             "clustermgr_page",
             Labels,
