@@ -253,6 +253,7 @@ groups:
       and (cluster_node_type:clustermgr_space_writable:ratio / 1.5
           and on (cluster, exported_cluster, node_type) ALERTS{alertname="ClustermgrWritableSpaceRunway",alertstate="firing"}
         or cluster_node_type:clustermgr_space_writable:ratio) < 0.3 # threshold: share
+      unless on (cluster, exported_cluster) min by (cluster, exported_cluster) (last_over_time(clustermgr_read_only[1h])) == 1
       , "alertname", "WritableSpaceRunway", "", "")
     for: 1h
     labels: { severity: warning }

@@ -198,6 +198,13 @@ public sealed record ClusterSnapshot
     /// <summary>True if the last poll of every member failed. The exporter itself may be partitioned.</summary>
     public bool AreAllMembersDown => Members.All(member => member is { Outcome: not null, Up: false });
 
+    /// <summary>Whether the cluster takes no writes on purpose. A member that restarts keeps its last word for an
+    /// hour.</summary>
+    public bool IsReadOnly =>
+        Settings.Role is not LoneSidecar
+        && Members.RemoveAll(member => !(At - member.LastAnswer < TimeSpan.FromHours(1))) is [_, ..] answered
+        && answered.All(member => member.WasReadOnly);
+
     /// <summary>The sidecars of the other members; empty in a central exporter.</summary>
     public ImmutableArray<SidecarRecord> Sidecars { get; init; } = [];
 

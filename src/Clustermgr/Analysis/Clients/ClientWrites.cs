@@ -91,6 +91,8 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
             _ when !hasDisks || space?.Writable is null => allowed.CanWrite ? null : allowed,
             { Writable: > 0 } => FindVolumeShortage(analysis, reading) ?? allowed,
             _ when reading.Raft.Leader == 0 => Cannot(WriteObstacle.CutOff),
+            // A cluster that is closed on purpose needs no space.
+            _ when analysis.Snapshot.IsReadOnly && !space.Idcs.Any(idc => analysis.CountUnusable(idc) > 0) => allowed,
             _ when space.Reserved > 0 || space.Idcs.Any(IsFull) => Cannot(WriteObstacle.Space),
             _ => new(WriteObstacle.Hosts, FindIdcsWithoutHosts(analysis, space)),
         };

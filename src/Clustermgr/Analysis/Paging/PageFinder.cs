@@ -34,6 +34,7 @@ internal sealed class PageFinder(
             .Concat(sidecar.Find())
             .Concat(_storage.Find())
             .Concat(_clients.Find())
+            .Where(fault => !(fault.Key.Kind == PageKind.OutOfSpace && analysis.Snapshot.IsReadOnly))
             .Where(sidecar.CanSee)
             .Select(sidecar.DoubtOtherMember)
             .Select(sidecar.DoubtLostQuorum);

@@ -76,6 +76,9 @@ public sealed record MemberRecord
 
     public bool HadSpace { get; init; }
 
+    /// <summary>Whether the last response said read-only, however old it is.</summary>
+    public bool WasReadOnly { get; init; }
+
     public VolumeCount? VolumeCount { get; init; }
 
     /// <summary>Kept for the comparison with members that have not responded in this round yet.</summary>

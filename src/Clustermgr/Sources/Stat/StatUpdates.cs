@@ -131,6 +131,7 @@ public static class StatUpdates
             LastLeaderHost = leader == 0 ? member.LastLeaderHost : reading.LeaderHost,
             LeaderChanges = member.LeaderChanges + (changed ? 1 : 0),
             NoSpaceSince = reading.Blobnodes?.Writable is <= 0 ? member.NoSpaceSince ?? requestedAt : null,
+            WasReadOnly = reading.ReadOnly is true,
             HadSpace = member.HadSpace || reading.Blobnodes?.Writable is > 0,
             VolumeCount = VolumeCount.From(reading, requestedAt, volumes),
             PreviousVolumeCount = volumes,
