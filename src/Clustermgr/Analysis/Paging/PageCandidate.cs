@@ -19,6 +19,9 @@ internal sealed record PageCandidate(
 
     public bool IsAboutReads { get; init; }
 
+    /// <summary>Whether the incident lends the page its cause, but not its words.</summary>
+    public bool HasOwnWords { get; init; }
+
     /// <summary>Whether the evidence itself shows that the fault is steady. Batches of requests need this: they
     /// are seen too briefly to fill a timer.</summary>
     public bool IsSettled { get; init; }

@@ -143,7 +143,7 @@ internal sealed class Pager(
 
     private Page Describe(Page page, List<PageCandidate> seen)
     {
-        var (sentences, incident) = (seen[0].Sentences, FindWords(seen[0]));
+        var (sentences, incident) = (seen[0].Sentences, seen[0].HasOwnWords ? null : FindWords(seen[0]));
         var firstSentence = sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject.Label;
         var title = Incident.Shorten(sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.')));
         var impact = incident?.Impact ?? Impact.None;

@@ -120,11 +120,13 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             : fault;
 
     /// <summary>A sidecar that is partitioned with its member sees a lost quorum. In Prometheus, the others can
-    /// overrule it after their election. If it sends the page itself, no vote could reach it.</summary>
+    /// overrule it after their election. If it sends the page itself, no vote could reach it. The same doubt holds for
+    /// the impact that it infers.</summary>
     internal PageCandidate DoubtLostQuorum(PageCandidate fault)
     {
+        var isQuorum = fault.Key.Kind == PageKind.QuorumDown;
         if (
-            fault.Key.Kind != PageKind.QuorumDown
+            !(isQuorum || (fault.Key.Subject == PageSubject.Clients && snapshot.IsCutOff))
             || snapshot.ReachesMajority
             || snapshot.Settings.Role is not SidecarWithPeers(var own)
         )
@@ -132,12 +134,10 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             return fault;
         }
         var paging = snapshot.Settings.Paging;
-        fault = paging.SendsAlways ? fault : fault.Waiting(paging.GetDelay(PageTrigger.NoLeader));
+        fault = paging.SendsAlways || !isQuorum ? fault : fault.Waiting(paging.GetDelay(PageTrigger.NoLeader));
         var unreachable = snapshot.Members.Where(member => !member.Up).Select(member => member.Name);
-        // Without its fault, the incident lends the page its cause, but not its words.
-        var cause = fault.Incident is { } incident ? incident with { Fault = null } : null;
-        return (fault with { Incident = cause }).Saying(
-            $"The quorum is lost, or the host of {own} is cut off.",
+        return (fault with { HasOwnWords = true }).Saying(
+            $"{(isQuorum ? "The quorum is lost" : "No client can write")}, or the host of {own} is cut off.",
             $"Its sidecar cannot reach {string.Join(", ", unreachable)}.",
             $"If those members have a leader, restore the network of {own}.",
             "Otherwise bring their hosts back."
