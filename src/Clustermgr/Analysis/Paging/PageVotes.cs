@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Paging;
 
@@ -49,20 +50,24 @@ internal sealed class PageVotes(ConditionAnalysis analysis, SidecarPages sidecar
         analysis.Outages.GetValueOrDefault(ProcessKey.Leader) is { IsLoop: true }
         && list.Timers.Any(timer => timer.Trigger == PageTrigger.LeaderFlapping);
 
-    /// <summary>Returns the pages of failed disks that have ended in this sidecar. A sidecar that was away takes those
-    /// failures for new ones, and needs to be overruled.</summary>
+    /// <summary>Returns the pages of failed disks that have ended in this exporter. A sidecar that was away takes those
+    /// failures for new ones, and a new replica does so while they are in repair. Both need to be overruled.</summary>
     /// <param name="current">The pages that are open or pending.</param>
     private IEnumerable<PageKey> FindHandledDisks(List<PageKey> current)
     {
         var snapshot = analysis.Snapshot;
         var broken = current.FindAll(key => key.Kind == PageKind.DiskBroken);
-        return snapshot.Settings.Role is not SidecarWithPeers || snapshot.Disks.FailedAt.IsEmpty
+        return snapshot.Disks.FailedAt.IsEmpty
             ? []
             : snapshot
-                .Disks.Disks.Select(record => record.Disk)
-                .Where(disk => snapshot.Disks.FailedAt.GetValueOrDefault(disk.Id) > snapshot.BeganAt)
+                .Disks.Disks.Where(record =>
+                    snapshot.Settings.Role is SidecarWithPeers
+                        ? snapshot.Disks.FailedAt.GetValueOrDefault(record.Disk.Id) > snapshot.BeganAt
+                        : record.State == DiskState.Repairing
+                )
+                .Select(record => record.Disk)
                 .Where(disk => !broken.Exists(key => key.Host.Length == 0 || key.Host == disk.Host))
-                .OrderByDescending(disk => snapshot.Disks.FailedAt[disk.Id])
+                .OrderByDescending(disk => snapshot.Disks.FailedAt.GetValueOrDefault(disk.Id))
                 .Take(MaxHandledDisks)
                 .SelectMany(disk =>
                     (PageKey[])
