@@ -28,4 +28,28 @@ public sealed class RequestPageTests : SimulatedPolling
 
         Assert.InRange(votes * 10, seconds - 70, seconds + 10);
     }
+
+    [Theory]
+    [InlineData(true, PageKind.SomeClientsFail, "10.0.0.1:9500")]
+    [InlineData(false, PageKind.AllClientsFail, "127.0.0.1:9500")]
+    public void TheOnlyAccessServiceOfASidecarIsNotAllOfThem(bool isSidecar, PageKind kind, string subject)
+    {
+        Start(new());
+        var refused = ProbeHistory
+            .None.Add(new(ProbeOutcome.Refused), [], default)
+            .Add(new(ProbeOutcome.Refused), [], default);
+        var snapshot = Analysis.Snapshot with
+        {
+            Access = new([new(new("http://127.0.0.1:9500"), IsCanary: false) { Probes = refused }]),
+            Settings = Analysis.Snapshot.Settings with
+            {
+                Role = isSidecar ? new SidecarWithPeers("10.0.0.1:9998") : new CentralExporter(),
+            },
+        };
+
+        var page = Assert.Single(new ClusterAnalysis(snapshot, new() { IsOneOffCheck = true }).Paging.Open);
+
+        Assert.Equal((kind, subject), (page.Key.Kind, page.Key.Subject.Label));
+        Assert.Equal(!isSidecar, page.Title.StartsWith("No client", StringComparison.Ordinal));
+    }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Hosts;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
@@ -94,7 +95,12 @@ public sealed class ClientRequests
             || Snapshot.Access.All.Any(access => access.Probes.Verdict is ProbeOutcome.Refused or ProbeOutcome.Hung)
         );
 
-    public bool AreAllDead => IsAnyDead && Snapshot.Access.All.All(access => Dead.Contains(access.Name));
+    /// <summary>Never true for a sidecar that lists only the services of its own host: other hosts have
+    /// theirs.</summary>
+    public bool AreAllDead =>
+        IsAnyDead
+        && Snapshot.Access.All.All(access => Dead.Contains(access.Name))
+        && !(Snapshot.Settings.Role is SidecarWithPeers && Snapshot.Access.All.All(access => access.Url.IsLoopback));
 
     /// <summary>Whether the counters of a listed service are used, or will be once it answers.</summary>
     public bool CanMeasure =>
