@@ -52,4 +52,26 @@ public sealed class RequestPageTests : SimulatedPolling
         Assert.Equal((kind, subject), (page.Key.Kind, page.Key.Subject.Label));
         Assert.Equal(!isSidecar, page.Title.StartsWith("No client", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData(3, 38, false)]
+    [InlineData(5, 38, false)]
+    [InlineData(7, 38, false)]
+    [InlineData(5, 62, true)]
+    public void JustAfterTheStartOnlyAnOutageThatOutlastsABurstPages(int delay, int seconds, bool pages)
+    {
+        Start(new(), access: true);
+        Play("traffic 10", delay);
+        Play("failures 100", seconds: 0);
+
+        var paged = Enumerable
+            .Range(0, 120)
+            .Count(second =>
+            {
+                Play(second < seconds ? "failures 100" : "failures 0", seconds: 1);
+                return !Analysis.Paging.Open.IsEmpty;
+            });
+
+        Assert.Equal(pages, paged > 0);
+    }
 }

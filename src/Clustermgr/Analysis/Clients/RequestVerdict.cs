@@ -84,6 +84,10 @@ public sealed record RequestVerdict
 
     private DateTimeOffset? ReadAt { get; init; }
 
+    /// <summary>Whether the exporter is too young to have filled the short window. The rest of a burst would then weigh
+    /// too much.</summary>
+    private bool IsStarting { get; init; }
+
     /// <summary>Newest first.</summary>
     private ImmutableArray<Reading> Readings { get; init; } = [];
 
@@ -113,7 +117,7 @@ public sealed record RequestVerdict
                 (reading.To - reading.From).TotalSeconds > BurstSeconds && reading.Count.FailedShare > 0.5
             );
             return rest.Union(slow).Sum(reading => reading.Count.Failed) >= RequestCount.MinFailures
-                && GetFailedShare(rest) >= Settings.FailingShare;
+                && GetFailedShare(rest, IsStarting ? ShortWindow : 0) >= Settings.FailingShare;
         }
     }
 
@@ -130,7 +134,11 @@ public sealed record RequestVerdict
             return None;
         }
         var (now, share) = (snapshot.At, snapshot.Settings.Paging.FailingShare);
-        var next = this with { Settings = snapshot.Settings.Paging };
+        var next = this with
+        {
+            Settings = snapshot.Settings.Paging,
+            IsStarting = (now - snapshot.BeganAt).TotalSeconds < ShortWindow + BurstSeconds,
+        };
         foreach (var sample in window.Samples.Where(sample => !(sample.At <= ReadAt)))
         {
             next = next.Add(sample.At, kind(sample.Traffic));
@@ -228,11 +236,11 @@ public sealed record RequestVerdict
         return taken;
     }
 
-    private static double? GetFailedShare(List<Reading> readings) =>
+    private static double? GetFailedShare(List<Reading> readings, double minSeconds = 0) =>
         readings.Count == 0
             ? null
             : readings.Sum(reading => reading.Count.FailedShare * reading.Seconds)
-                / readings.Sum(reading => reading.Seconds);
+                / Math.Max(minSeconds, readings.Sum(reading => reading.Seconds));
 
     /// <summary>Consecutive samples that have at least ten requests together.</summary>
     private sealed record Reading(DateTimeOffset From, DateTimeOffset To, RequestCount Count, double Seconds);
