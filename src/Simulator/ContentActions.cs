@@ -125,6 +125,7 @@ public static class ContentActions
                 {
                     Online = online,
                     OfflineSince = online ? null : service.OfflineSince ?? state.Now,
+                    StartedAt = online ? state.Now : service.StartedAt,
                     Fault = service.Fault == ProcessFault.Hung ? ProcessFault.None : service.Fault,
                 };
                 state.FindBlobnode(service)?.SetSending(online, state.Now);

@@ -160,6 +160,8 @@ public static class ProcessActions
             disk.Device.Inspection.WriteMetrics(text, labels, state.Options, volumes);
         }
 
+        var startedAt = blobnode.StartedAt?.ToUnixTimeSeconds() ?? 0;
+        text.Append(CultureInfo.InvariantCulture, $"process_start_time_seconds {startedAt}\n");
         if (state.Options.Has(Difference.HeldBackDisks))
         {
             var held = state.GetMountedDisks(blobnode).Count(disk => disk.IsHeldBack);

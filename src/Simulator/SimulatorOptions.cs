@@ -88,6 +88,9 @@ public sealed record SimulatedService(string Name, string Host, string Idc, bool
     /// <summary>When the instance went offline; null if it is online or was never online.</summary>
     public DateTimeOffset? OfflineSince { get; init; }
 
+    /// <summary>Null if the process has run since long before the simulation.</summary>
+    public DateTimeOffset? StartedAt { get; init; }
+
     public ProcessFault Fault { get; init; }
 
     public bool IsRegistered { get; init; } = true;

@@ -33,6 +33,7 @@ public sealed class DiskAnalysis
             .. Snapshot
                 .Services.GetReturnedBlobnodes(Snapshot.At)
                 .Concat(FindRestartedBlobnodes())
+                .Concat(FindUnseenRestarts())
                 .Except(services.Hosts.UnusableBlobnodes),
             .. raft.AreHeartbeatsUnreliable(Snapshot.At)
                 ? []
@@ -150,6 +151,14 @@ public sealed class DiskAnalysis
         where Services.Hosts.Find(series.Process.Address)?.Probes.Verdict == ProbeOutcome.Answers
         where Snapshot.At - (series.UpAt ?? series.DownAt) < Thresholds.StatisticsRefreshDelay
         select series.Process.Address;
+
+    /// <summary>Only its start time shows that a blobnode came back before this process began to watch it.</summary>
+    private IEnumerable<string> FindUnseenRestarts() =>
+        Snapshot.At - Snapshot.BeganAt < Thresholds.StatisticsRefreshDelay
+            ? Services
+                .FindStartedBlobnodes(Thresholds.StatisticsRefreshDelay)
+                .Except(Services.FindStartedBlobnodes(Snapshot.At - Snapshot.BeganAt))
+            : [];
 
     private long CountAvailable(IdcReading idc, IEnumerable<string> hosts)
     {

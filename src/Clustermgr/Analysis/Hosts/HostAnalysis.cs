@@ -68,9 +68,15 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
             .Services.Services.GetValueOrDefault(ServiceRecord.Blobnode)
             ?.Returned.Any(host => Snapshot.At - host.Value < within)
             is true
-        || Snapshot.DiskIo.Shards.Values.Any(host =>
-            Math.Abs(Snapshot.WallClockAt.ToUnixTimeSeconds() - (host.Activity?.StartedAt ?? 0)) < within.TotalSeconds
-        );
+        || FindStartedBlobnodes(within).Any();
+
+    /// <summary>The URLs of the blobnodes whose own start time lies within this time.</summary>
+    internal IEnumerable<string> FindStartedBlobnodes(TimeSpan within) =>
+        from host in Snapshot.DiskIo.Shards
+        where
+            host.Value.Activity?.StartedAt is > 0 and var startedAt
+            && Math.Abs(Snapshot.WallClockAt.ToUnixTimeSeconds() - startedAt) < within.TotalSeconds
+        select host.Key;
 
     /// <summary>Whether a blobnode is out of service, or was so recently that clients may still avoid it.</summary>
     public bool IsBlobnodeAway =>

@@ -5,11 +5,13 @@ public sealed class StaleStatisticsTests
 {
     [Theory]
     [InlineData("host 1 on", "", ExitCodes.Done)]
-    [InlineData("host 1 on", "--exporter=none", ExitCodes.Findings)]
+    [InlineData("host 1 on", "--exporter=none", ExitCodes.Done)]
+    [InlineData("host 1 on; mount 1 off", "--exporter=none", ExitCodes.Findings)]
+    [InlineData("", "--exporter=none", ExitCodes.Findings)]
     [InlineData("host 1 on; firewall reject", "", ExitCodes.Findings)]
     [InlineData("host 1 on; mount 1 off", "", ExitCodes.Findings)]
     [InlineData("", "", ExitCodes.Findings)]
-    public void OnlyARunningExporterCanTellThatExpiredDisksAreBack(string recovery, string flag, int expected)
+    public void ExpiredDisksCountUnlessTheirBlobnodeIsBackWithThem(string recovery, string flag, int expected)
     {
         using var cli = new AdminCliFixture(new() { FirstLeader = 1, RefreshInterval = TimeSpan.FromDays(1) });
         cli.StartExporter();
