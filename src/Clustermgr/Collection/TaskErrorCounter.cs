@@ -8,10 +8,6 @@ namespace Clustermgr.Collection;
 /// <param name="start">The totals from before a reload.</param>
 internal sealed class TaskErrorCounter(TaskErrors? start)
 {
-    /// <summary>The least part of the scheduler's recent failures that the readings cover if none is missing. The
-    /// scheduler counts up to a minute more.</summary>
-    private const double Covered = 0.85;
-
     /// <summary>The last reading of each task, by scheduler.</summary>
     private readonly Dictionary<(Uri? Scheduler, string Task), (TaskReading? Reading, DateTimeOffset At)> _last = [];
 
@@ -28,7 +24,7 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
     {
         var (byTask, lostBlobs, isBlobLost) = (_total?.ByTask ?? [], _total?.LostBlobs, false);
         var isUnrecovered = false;
-        List<RequestCount?> deletions = [];
+        List<IReadOnlyList<RequestCount>?> deletions = [];
         _leader = round.Find(read => read.Reading.IsFromLeader).Host
             ?? (round.Exists(read => read.Host == _leader) ? null : _leader);
         foreach (var (host, reading) in round)
@@ -62,28 +58,35 @@ internal sealed class TaskErrorCounter(TaskErrors? start)
             }
             if (reading.Task(TaskReading.BlobDelete) is { } deleting)
             {
-                deletions.Add(deleting.RecentTries);
+                deletions.Add(deleting.TriesByMinute);
             }
         }
-        var tries = deletions.Contains(null)
-            ? default
-            : deletions.Aggregate(default(RequestCount), (sum, own) => sum.Add(own!.Value));
-        var share = tries.FailedShare * (1 - GetShareOfWaits(round, tries.Failed, at));
+        var share = deletions.Contains(null) ? null : GetFailedShare(round, deletions!, at);
         return _total = new(byTask, lostBlobs, share, at, isBlobLost, isUnrecovered);
     }
 
-    /// <summary>The share of the recently failed deletions that waited for a compaction. Failures that the readings
-    /// have missed, as before a start, count as errors.</summary>
-    private double GetShareOfWaits(List<(Uri? Host, SchedulerReading)> round, double failures, DateTimeOffset now)
+    /// <summary>The share of the tries that failed, without those that waited for a compaction. It covers only the
+    /// minutes between this process' own readings: the cause of an earlier failure is unknown.</summary>
+    private double? GetFailedShare(
+        List<(Uri? Host, SchedulerReading)> round,
+        List<IReadOnlyList<RequestCount>> deletions,
+        DateTimeOffset now
+    )
     {
-        var from = now.AddMinutes(-SchedulerParser.RecentMinutes);
-        _failedDeletions.RemoveAll(failed => failed.Since < from);
+        _failedDeletions.RemoveAll(failed => failed.Since < now.AddMinutes(-SchedulerParser.RecentMinutes));
         var known = _failedDeletions.FindAll(failed =>
             round.Exists(read => (read.Host ?? _leader) == failed.Scheduler)
         );
-        var expected = known.Exists(failed => failed.Since < from.AddMinutes(1)) ? failures * Covered : failures;
-        var seen = known.Sum(failed => (double)failed.Errors + failed.Waits);
-        return seen == 0 ? 0 : known.Sum(failed => (double)failed.Waits) / Math.Max(seen, expected);
+        if (known.Count == 0)
+        {
+            return null;
+        }
+        var minutes = (int)Math.Ceiling((now - known.Min(failed => failed.Since)).TotalMinutes) + 1;
+        var tries = deletions
+            .SelectMany(own => own.TakeLast(minutes))
+            .Aggregate(default(RequestCount), (sum, minute) => sum.Add(minute));
+        var (errors, waits) = (known.Sum(failed => (double)failed.Errors), known.Sum(failed => (double)failed.Waits));
+        return tries.FailedShare * (errors == 0 ? 0 : errors / (errors + waits));
     }
 
     /// <summary>A count that has fallen belongs to a new process.</summary>

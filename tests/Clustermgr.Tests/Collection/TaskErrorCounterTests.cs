@@ -21,20 +21,20 @@ public sealed class TaskErrorCounterTests
         Assert.Equal(total, totals.ToList()[^1].LostBlobs);
     }
 
-    /// <summary>2% of the tries fail. For a month, compactions were the only cause. Failures from before the
-    /// first round may all be errors.</summary>
+    /// <summary>2% of the tries fail. For a month, compactions were the only cause. Failures from before the first
+    /// round do not count.</summary>
     [Theory]
-    [InlineData(0, 20, 0.0198)]
-    [InlineData(0, 1800, 0.002)]
+    [InlineData(0, 0, 0)]
+    [InlineData(0, 20, 0)]
     [InlineData(0, 2000, 0)]
     [InlineData(20, 1980, 0.0002)]
     [InlineData(2000, 0, 0.02)]
     public void TheShareOfFailedDeletionsLeavesOutCompactions(long errors, long waits, double share)
     {
         var counter = new TaskErrorCounter(null);
-        AddDeletions(counter, 0, 1_000_000, minute: 0);
+        Assert.Null(AddDeletions(counter, 0, 1_000_000, minute: 0));
 
-        Assert.Equal(share, AddDeletions(counter, errors, 1_000_000 + waits, minute: 1), precision: 6);
+        Assert.Equal(share, AddDeletions(counter, errors, 1_000_000 + waits, minute: 1)!.Value, precision: 6);
     }
 
     [Theory]
@@ -46,7 +46,9 @@ public sealed class TaskErrorCounterTests
         AddDeletions(counter, 0, 0, minute: 0);
         AddDeletions(counter, 0, 30_000, minute: 1);
 
-        Assert.Equal(0.02, AddDeletions(counter, 2000, 0, minute: 2, next), precision: 6);
+        AddDeletions(counter, 1000, 0, minute: 2, next);
+
+        Assert.Equal(0.02, AddDeletions(counter, 2000, 0, minute: 3, next));
     }
 
     [Fact]
@@ -55,7 +57,7 @@ public sealed class TaskErrorCounterTests
         var counter = new TaskErrorCounter(null);
         AddDeletions(counter, 0, 0, minute: 0);
 
-        Assert.Equal(0.02, AddDeletions(counter, 2000, 30_000, minute: 60), precision: 6);
+        Assert.Null(AddDeletions(counter, 2000, 30_000, minute: 60));
     }
 
     [Fact]
@@ -65,7 +67,7 @@ public sealed class TaskErrorCounterTests
         AddDeletions(counter, 0, 0, minute: 0);
         AddDeletions(counter, 0, 30_000, minute: 1);
 
-        Assert.Equal(0.02, AddDeletions(counter, 2000, 30_000, minute: 16), precision: 6);
+        Assert.Equal(0.02, AddDeletions(counter, 2000, 30_000, minute: 16));
     }
 
     [Fact]
@@ -79,15 +81,21 @@ public sealed class TaskErrorCounterTests
     }
 
     /// <returns>The share of failed deletions.</returns>
-    private static double AddDeletions(TaskErrorCounter counter, long errors, long waits, int minute, string host = "a")
+    private static double? AddDeletions(
+        TaskErrorCounter counter,
+        long errors,
+        long waits,
+        int minute,
+        string host = "a"
+    )
     {
         var task = new TaskReading(TaskReading.BlobDelete, true, null, null, null, null, null, errors)
         {
             CompactionWaits = waits,
-            RecentTries = new(98_000, 2000),
+            TriesByMinute = [new(98_000, 2000)],
         };
         var total = counter.Add([(new($"http://{host}:9800"), new([task]))], Cluster.Start.AddMinutes(minute));
-        return total.FailedDeletionShare!.Value;
+        return total.FailedDeletionShare;
     }
 
     private static (Uri?, SchedulerReading) Read(string reading) =>

@@ -41,10 +41,10 @@ public sealed class SchedulerTests : ClientTestBase
                     LostBlobErrors = 0,
                     UnrecoveredErrors = 0,
                 },
-                new TaskReading("blob_delete", false, null, null, null, null, null, 0) { RecentTries = new(0, 0) },
+                new TaskReading("blob_delete", false, null, null, null, null, null, 0),
                 new TaskReading("shard_disk_repair", false, 0, 0, 0, 0, 0, null),
             ],
-            answer.Value!.Tasks
+            answer.Value!.Tasks.Select(task => task with { TriesByMinute = null })
         );
         var forwarded = await StatsOfAsync(BodyOf("the same through a follower (forwarded)"));
         Assert.Equal(answer.Value.Tasks, forwarded.Value!.Tasks);
@@ -57,7 +57,8 @@ public sealed class SchedulerTests : ClientTestBase
 
         var answer = await StatsOfAsync(await File.ReadAllTextAsync(path, Ct));
 
-        Assert.Equal(new(700, 23), answer.Value!.Task("blob_delete")!.RecentTries);
+        var tries = answer.Value!.Task("blob_delete")!.TriesByMinute!;
+        Assert.Equal((700, 23), (tries.Sum(minute => minute.Succeeded), tries.Sum(minute => minute.Failed)));
     }
 
     [Theory, InlineData("\"[1.2MiB 3]\""), InlineData("[1,2]"), InlineData("null")]
@@ -67,7 +68,7 @@ public sealed class SchedulerTests : ClientTestBase
             $$$"""{"blob_delete":{"total_err_cnt":4,"failed_per_min":"[0 4]","success_per_min":{{{perMinute}}}}}"""
         );
 
-        Assert.Equal((4, null), (answer.Value!.Tasks[0].Errors, answer.Value.Tasks[0].RecentTries));
+        Assert.Equal((4, null), (answer.Value!.Tasks[0].Errors, answer.Value.Tasks[0].TriesByMinute));
     }
 
     /// <summary>A scheduler returns 502 when it forwards the request to a dead leader.</summary>

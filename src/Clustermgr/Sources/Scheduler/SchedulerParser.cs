@@ -86,29 +86,30 @@ internal static class SchedulerParser
             CompactionWaits = waits,
             LostBlobErrors = name == "shard_repair" ? CountErrors(task, "shard may be lost") : null,
             UnrecoveredErrors = name == "shard_repair" ? CountErrors(task, "bid can not recover") : null,
-            RecentTries =
+            TriesByMinute =
                 name == TaskReading.BlobDelete
-                && SumRecent(task.FreeText("success_per_min"u8)) is { } succeeded
-                && SumRecent(task.FreeText("failed_per_min"u8)) is { } failed
-                    ? new(succeeded, failed)
+                && ReadRecent(task.FreeText("success_per_min"u8)) is { } succeeded
+                && ReadRecent(task.FreeText("failed_per_min"u8)) is { } failed
+                && succeeded.Count == failed.Count
+                    ? [.. succeeded.Zip(failed, (good, bad) => new RequestCount(good, bad))]
                     : null,
         };
     }
 
-    /// <summary>Sums the last entries of a list such as "[0 3 1]", which ends with the current, incomplete minute.
+    /// <summary>Reads the last entries of a list such as "[0 3 1]", which ends with the current, incomplete minute.
     /// </summary>
-    private static long? SumRecent(string? perMinute)
+    private static List<long>? ReadRecent(string? perMinute)
     {
-        var sum = 0L;
+        List<long> counts = [];
         foreach (var entry in (perMinute ?? "").Trim('[', ']').Split(' ').TakeLast(RecentMinutes + 1))
         {
             if (!uint.TryParse(entry, CultureInfo.InvariantCulture, out var count))
             {
                 return null;
             }
-            sum += count;
+            counts.Add(count);
         }
-        return sum;
+        return counts;
     }
 
     /// <summary>Sums the counts of entries in err_stats, such as "shard may be lost: 12.00%[5]".</summary>

@@ -35,6 +35,7 @@ public sealed record TaskReading(
     /// compacted. A healthy, busy cluster retries up to 2% of its deletions for that.</summary>
     public long CompactionWaits { get; init; }
 
-    /// <summary>The tries of blob_delete in the last 15 minutes; null for other tasks, or if unreadable.</summary>
-    public RequestCount? RecentTries { get; init; }
+    /// <summary>The tries of blob_delete in each recent minute, oldest first; null for other tasks, or if
+    /// unreadable.</summary>
+    public IReadOnlyList<RequestCount>? TriesByMinute { get; init; }
 }
