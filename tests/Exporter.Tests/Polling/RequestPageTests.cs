@@ -74,4 +74,17 @@ public sealed class RequestPageTests : SimulatedPolling
 
         Assert.Equal(pages, paged > 0);
     }
+
+    [Fact]
+    public void FullDisksDoNotExplainFailingReads()
+    {
+        Start(new() { Fill = 1 }, access: true);
+
+        Play("traffic 5; process ACCESS stranded z0; process ACCESS stranded z1", seconds: 180);
+
+        var full = Analysis.Incidents.Single(incident => incident.Page == PageKind.OutOfSpace);
+        Assert.DoesNotContain("read", full.Title, StringComparison.Ordinal);
+        Assert.False(full.CanExplain(ConditionKind.ReadRequestsFail));
+        Assert.True(full.CanExplain(ConditionKind.WriteRequestsFail));
+    }
 }

@@ -54,6 +54,8 @@ internal sealed record Cause(
     public bool StatesRisk =>
         Explains.Contains(ConditionKind.VolumeOneLossLeft) && !Explains.Contains(ConditionKind.ClusterBlind);
 
+    public bool CanFailReads => Explains.Contains(ConditionKind.ReadRequestsFail);
+
     public bool IsExplained(Fault fault, Condition condition) =>
         Explains.Contains(condition.Kind)
         && (

@@ -11,6 +11,7 @@ internal static class Causes
 {
     private static readonly ImmutableArray<ConditionKind> OfClients =
         [ClientsCannotWrite, CanaryCannotWrite, ClientsCannotRead, WriteRequestsFail, ReadRequestsFail],
+        OfWrites = [ClientsCannotWrite, CanaryCannotWrite, WriteRequestsFail],
         OfRaft =
 
         [
@@ -313,7 +314,7 @@ internal static class Causes
         new(
             "too_few_disks",
             RepairCauses.FindTooFewDisks,
-            [NoSpareDisk, NoAllocatableVolumes, RepairStalled, RepairReserveLow, .. OfClients, .. OfRepair]
+            [NoSpareDisk, NoAllocatableVolumes, RepairStalled, RepairReserveLow, .. OfWrites, .. OfRepair]
         )
         {
             Page = PageKind.OutOfSpace,
@@ -336,7 +337,7 @@ internal static class Causes
                 RepairReserveLow,
                 RepairStalled,
                 NoSpareHost,
-                .. OfClients,
+                .. OfWrites,
                 .. OfRepair,
             ]
         )
@@ -371,13 +372,13 @@ internal static class Causes
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedDiskDropped,
         },
-        new("no_volumes", StorageCauses.FindNoVolumes, [NoAllocatableVolumes, .. OfClients])
+        new("no_volumes", StorageCauses.FindNoVolumes, [NoAllocatableVolumes, .. OfWrites])
         {
             Impact = Impact.SomeClients,
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedWrites,
         },
-        new(NoAllocatableVolumes.Name, StorageCauses.FindVolumesRunningOut, [NoAllocatableVolumes, .. OfClients])
+        new(NoAllocatableVolumes.Name, StorageCauses.FindVolumesRunningOut, [NoAllocatableVolumes, .. OfWrites])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.NoVolume, WriteObstacle.CodeModes],

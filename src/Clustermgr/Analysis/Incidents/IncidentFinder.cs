@@ -58,7 +58,7 @@ public static class IncidentFinder
             {
                 var explained = left.FindAll(condition => cause.IsExplained(fault, condition));
                 var failsClients =
-                    (Explains(cause, writes) || Explains(cause, reads))
+                    (Explains(cause, writes) || (cause.CanFailReads && Explains(cause, reads)))
                     && !(cause.Page == PageKind.SomeClientsFail && analysis.Clients.FailsElsewhere);
 
                 // Without a leader, no condition counts the disks of a dead IDC. Probes still prove it.
@@ -71,11 +71,15 @@ public static class IncidentFinder
                 {
                     continue;
                 }
-                found.Add(Create(analysis, cause, fault, explained, failsClients ? analysis.Clients.Blamed : null));
+                var blamed = (
+                    writes is null ? null : analysis.Clients.Blamed.Writes,
+                    cause.CanFailReads ? analysis.Clients.Blamed.Reads : null
+                );
+                found.Add(Create(analysis, cause, fault, explained, failsClients ? blamed : null));
                 left.RemoveAll(explained.Contains);
                 if (failsClients)
                 {
-                    (writes, reads) = (null, null);
+                    (writes, reads) = (null, cause.CanFailReads ? null : reads);
                 }
             }
         }
