@@ -185,6 +185,28 @@ public sealed class StorageConditionsTests
         );
     }
 
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(-1, 2)]
+    public void ADiskThatWasCreatedAfterTheFailuresReplacesOneOfThem(int hours, int tickets)
+    {
+        var repaired = new DiskList(Start, [Create(5, -99), Create(6, -99)], false);
+        var normal = new HostChunks(Start, Start).Add(new([Create(7, hours)], 0), Start);
+
+        var analysis = new ClusterAnalysis(Healthy().Fold(DiskState.Repaired, repaired).Apply(normal));
+
+        Assert.Equal(tickets, analysis.Diagnosis.FindHolding(ConditionKind.DiskNotReplaced).Count());
+        Assert.DoesNotContain(true, analysis.Snapshot.Disks.Replaced.Values);
+
+        static DiskReading Create(ulong id, int hours) =>
+            new(id, "http://h", $"/serial{id}", "z0", "r", false)
+            {
+                CreatedAt = Start.AddHours(hours),
+                FreeChunks = 1,
+                UsedChunks = 1,
+            };
+    }
+
     /// <summary>EC6P6 survives the loss of six units.</summary>
     [Fact]
     public void VolumeScanSuppliesTheRiskWhileDiskListsAreUnknown()

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
@@ -12,7 +13,7 @@ internal static class DiskConditions
         [
             .. FindRepairsWithoutTarget(analysis),
             .. FindExpiredDisks(analysis),
-            .. FindDisksNotReplaced(analysis.Snapshot.Disks, analysis.Snapshot.Hosts),
+            .. FindDisksNotReplaced(analysis.Snapshot, analysis.Snapshot.Disks, analysis.Snapshot.Hosts),
             .. FindUnitsLeftBehind(analysis.Snapshot.Disks),
             .. FindReservesLow(analysis),
             .. FindIdcsWithoutSpareHost(analysis),
@@ -105,11 +106,14 @@ internal static class DiskConditions
                 .Select(host => new Sentence($"{host.Host} has an expired heartbeat."));
     }
 
-    private static IEnumerable<Condition> FindDisksNotReplaced(DiskRecords disks, HostRecords hosts) =>
+    private static IEnumerable<Condition> FindDisksNotReplaced(
+        ClusterSnapshot snapshot,
+        DiskRecords disks,
+        HostRecords hosts
+    ) =>
         ConditionKind.DiskNotReplaced.DecideEach(
             isKnown: disks.ReadAt is not null && !(disks.FirstCut <= DiskState.Repaired),
-            from record in disks.Disks
-            where record.IsRepaired && !disks.Replaced.GetValueOrDefault(record.Disk.Id, true)
+            from record in Replacements.FindMissing(snapshot)
             // A blobnode that was unregistered is gone for good.
             where hosts.Find(record.Disk.Host) is not null || !hosts.All.Any(host => host.IsBlobnode)
             select new Finding(

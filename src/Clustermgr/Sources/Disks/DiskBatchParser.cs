@@ -24,13 +24,7 @@ internal static class DiskBatchParser
                     OversoldFreeChunks = disk.Figure("oversold_free_chunk_cnt"u8, absent: Absent.Anywhere),
                     UsedChunks = disk.Figure("used_chunk_cnt"u8),
                     Size = disk.Figure("size"u8, absent: Absent.Anywhere),
-                    CreatedAt = DateTimeOffset.TryParse(
-                        disk.Text("create_time"u8, absent: Absent.Anywhere),
-                        CultureInfo.InvariantCulture,
-                        out var created
-                    )
-                        ? created
-                        : null,
+
                     Used = disk.Figure("used"u8, absent: Absent.Anywhere),
                 },
             out reason
@@ -54,13 +48,26 @@ internal static class DiskBatchParser
             out reason
         );
 
-    private static DiskReading ReadDisk(JsonFields disk) =>
-        new(
+    private static DiskReading ReadDisk(JsonFields disk)
+    {
+        var (created, updated) = (
+            ReadTime(disk.FreeText("create_time"u8)),
+            ReadTime(disk.FreeText("last_update_time"u8))
+        );
+        return new(
             disk.Unsigned("disk_id"u8) ?? 0,
             disk.Text("host"u8) ?? "",
             disk.Text("path"u8) ?? "",
             disk.Text("idc"u8) ?? "",
             disk.Text("rack"u8, absent: Absent.Anywhere) ?? "",
             disk.Flag("readonly"u8) ?? false
-        );
+        )
+        {
+            CreatedAt = created,
+            ChangedAt = updated - created > TimeSpan.FromMinutes(1) ? updated : null,
+        };
+    }
+
+    private static DateTimeOffset? ReadTime(string? text) =>
+        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
 }

@@ -24,6 +24,9 @@ public sealed record DiskReading(ulong Id, string Host, string Path, string Idc,
 
     internal DateTimeOffset? CreatedAt { get; init; }
 
+    /// <summary>When the disk's status last changed; null if the version does not record that.</summary>
+    internal DateTimeOffset? ChangedAt { get; init; }
+
     /// <summary>The host and port of the blobnode, without the scheme.</summary>
     public string HostName => Host.Split("://")[^1];
 }
