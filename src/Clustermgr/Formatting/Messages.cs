@@ -362,7 +362,7 @@ public static class Messages
 
     public static Message AddHost(Message idcs) => Of($"Add a blobnode in {idcs}.");
 
-    public static Message AddDisksOrDelete => Of($"Add disks, or delete data.");
+    public static Message AddDisksNow => Of($"Add disks: deleted data keeps its space for days.");
 
     public static Message AddDisksOrHost(Message idcs) =>
         Of($"In {idcs}, add disks to the full hosts, or add a blobnode.");

@@ -93,7 +93,7 @@ public sealed record RemediationStep(RemediationAction Action, params ImmutableA
             RemediationAction.DisableSwitch => Messages.Disable(Names),
             RemediationAction.AddDisks => Messages.AddDisks(Names),
             RemediationAction.AddHost => Messages.AddHost(Names),
-            RemediationAction.FreeSpace when Targets.IsEmpty => Messages.AddDisksOrDelete,
+            RemediationAction.FreeSpace when Targets.IsEmpty => Messages.AddDisksNow,
             RemediationAction.FreeSpace => Messages.AddDisksOrHost(Names),
             RemediationAction.CheckVolumes => Messages.CheckVolumes,
             RemediationAction.ChangeCodeMode => Messages.ChangeCodeMode(Names),
