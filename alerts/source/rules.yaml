@@ -73,7 +73,7 @@ groups:
         {{- with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}
           {{- with . | sortByLabel "title" | first }}{{ label "title" . }}. {{ label "advice" . }}{{ end }}
         {{- else }}The status page and the runbook say what to do. While no exporter can confirm this page, it is held:
-          see "A page that is held" in alerting.md.{{ end }}'
+          see "The life of a page" in alerting.md.{{ end }}'
       impact: '{{ printf "max(last_over_time(
           clustermgr_page_impact{cluster=%q,exported_cluster=%q,page=%q,subject=%q}[1m])) or vector(2)"
           $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") | query | first | value }}'
