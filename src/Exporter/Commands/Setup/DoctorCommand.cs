@@ -74,7 +74,9 @@ internal static class DoctorCommand
         }
         await checks.RunAsync(async () =>
         {
-            var rules = engine is null ? null : new RuleEngineChecks(engine, await engine.GetRulesAsync(ct), ct);
+            var rules = engine is null
+                ? null
+                : new RuleEngineChecks(engine, await engine.GetRulesAsync(ct), session.Time, ct);
             if (store is not null)
             {
                 await new ScrapeChecks(store, config, session, ct).RunAsync(checks);

@@ -107,4 +107,19 @@ internal sealed class PrometheusClient(ExporterAddress address, string flag) : I
 
     private CheckException Fail(string reason, string? fix = null) =>
         new(Check.Fail(flag, $"{address.Url}: {reason}", fix ?? $"start it, or correct --{flag}=URL"));
+
+    /// <summary>Waits while the list is empty, as it is for some seconds after a reload.</summary>
+    public async Task<List<Uri>?> AwaitAlertmanagersAsync(TimeProvider time, CancellationToken ct)
+    {
+        var began = time.GetTimestamp();
+        List<Uri>? attached;
+        while (
+            (attached = await GetAlertmanagersAsync(ct)) is []
+            && time.GetElapsedTime(began) < ScrapeChecks.DiscoveryTime
+        )
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), time, ct);
+        }
+        return attached;
+    }
 }

@@ -5,7 +5,12 @@ namespace ClustermgrExporter.Commands.Setup;
 
 /// <summary>Checks that the rule engine has our rules, and reaches an Alertmanager.</summary>
 /// <param name="rules">Our alerting rules; null if the server evaluates none.</param>
-internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<JsonNode>? rules, CancellationToken ct)
+internal sealed partial class RuleEngineChecks(
+    PrometheusClient engine,
+    List<JsonNode>? rules,
+    TimeProvider time,
+    CancellationToken ct
+)
 {
     private const string FixNotifications = "correct the address, scheme and login under alerting in prometheus.yml";
 
@@ -28,7 +33,7 @@ internal sealed partial class RuleEngineChecks(PrometheusClient engine, List<Jso
         }
         var config = loaded.Config!;
         checks.Add(new LoadedRules(rules, config, loaded.File).Judge(version));
-        var alertmanagers = await engine.GetAlertmanagersAsync(ct);
+        var alertmanagers = await engine.AwaitAlertmanagersAsync(time, ct);
         checks.Add(alertmanagers is [] ? NoAlertmanager : await CheckNotificationsAsync());
         var settings = await engine.GetConfigAsync(ct);
         var external = (settings?.Find("global")?.Find("external_labels")?.Entries ?? []).ToDictionary(

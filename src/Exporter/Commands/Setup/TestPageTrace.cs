@@ -74,17 +74,12 @@ internal sealed class TestPageTrace(
         {
             return [];
         }
-        var began = session.Time.GetTimestamp();
-        List<Uri>? attached;
-        while ((attached = await engine.GetAlertmanagersAsync(ct)) is [] && site.Direct is not { SendAlways: true })
+        if (site.Direct is { SendAlways: true })
         {
-            if (session.Time.GetElapsedTime(began) >= ScrapeChecks.DiscoveryTime)
-            {
-                throw new CheckException(RuleEngineChecks.NoAlertmanager);
-            }
-            await Task.Delay(TimeSpan.FromSeconds(1), session.Time, ct);
+            return await engine.GetAlertmanagersAsync(ct) ?? [];
         }
-        return attached ?? [];
+        var attached = await engine.AwaitAlertmanagersAsync(session.Time, ct);
+        return attached is [] ? throw new CheckException(RuleEngineChecks.NoAlertmanager) : attached ?? [];
     }
 
     private async Task RaiseAsync(string? cluster, ImmutableArray<ClusterConfig> configured)

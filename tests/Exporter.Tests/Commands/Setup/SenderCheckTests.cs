@@ -80,11 +80,33 @@ public sealed class SenderCheckTests(ConfigFolder folder) : IClassFixture<Config
         var setup = await new RuleEngineChecks(
             client,
             LoadedRulesTests.Load(BuiltInRules.Read()),
+            TimeProvider.System,
             TestContext.Current.CancellationToken
         ).RunAsync(checks, new(new() { Clusters = [] }, [], []), version: 1);
         return (setup!, checks);
 
         void Serve(string path, string body) =>
             server.Given(Request.Create().WithPath(path)).RespondWith(Response.Create().WithBody(body));
+    }
+
+    [Fact]
+    public async Task AnAlertmanagerThatIsDiscoveredASecondAfterAReloadCounts()
+    {
+        using var server = WireMockServer.Start();
+        var asked = 0;
+        server
+            .Given(Request.Create())
+            .RespondWith(
+                Response
+                    .Create()
+                    .WithBody(_ =>
+                        $$$"""{"status":"success","data":{"activeAlertmanagers":[{{{(asked++ == 0 ? "" : """{"url":"http://am:9093/api/v2/alerts"}""")}}}]}}"""
+                    )
+            );
+        using var client = new PrometheusClient(new(new(server.Url!), null), "prometheus");
+
+        Assert.Single(
+            (await client.AwaitAlertmanagersAsync(TimeProvider.System, TestContext.Current.CancellationToken))!
+        );
     }
 }
