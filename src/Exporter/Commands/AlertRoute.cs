@@ -30,13 +30,7 @@ internal sealed class AlertRoute(YamlNode node, AlertRoute? parent = null)
 
     private bool Continues => node.Find("continue")?.Text == "true";
 
-    private List<AlertMatcher> Matchers =>
-        field ??= [
-            .. node.GetTexts("matchers").Select(AlertMatcher.Parse),
-            .. from pair in node.Find("match")?.Entries ?? [] select new AlertMatcher(pair.Key.Text, pair.Value.Text),
-            .. from pair in node.Find("match_re")?.Entries ?? []
-            select new AlertMatcher(pair.Key.Text, pair.Value.Text, IsRegex: true),
-        ];
+    private List<AlertMatcher> Matchers => field ??= AlertMatcher.Read(node, "");
 
     /// <summary>Returns the routes that notify about an alert which has reached this node; at least one.</summary>
     public List<AlertRoute> Match(AlertLabels alert)
@@ -57,6 +51,16 @@ internal sealed class AlertRoute(YamlNode node, AlertRoute? parent = null)
 /// <summary>A condition on a label, in a route, an inhibition or a silence.</summary>
 internal sealed record AlertMatcher(string Name, string Value, bool IsRegex = false, bool IsEqual = true)
 {
+    /// <param name="prefix">Empty for a route; source_ or target_ for an inhibition.</param>
+    public static List<AlertMatcher> Read(YamlNode node, string prefix) =>
+        [
+            .. node.GetTexts($"{prefix}matchers").Select(Parse),
+            .. from pair in node.Find($"{prefix}match")?.Entries ?? []
+            select new AlertMatcher(pair.Key.Text, pair.Value.Text),
+            .. from pair in node.Find($"{prefix}match_re")?.Entries ?? []
+            select new AlertMatcher(pair.Key.Text, pair.Value.Text, IsRegex: true),
+        ];
+
     /// <param name="text">One matcher, such as <c>severity =~ "page|critical"</c>.</param>
     public static AlertMatcher Parse(string text)
     {

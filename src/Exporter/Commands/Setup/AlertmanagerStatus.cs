@@ -139,6 +139,32 @@ internal sealed class AlertmanagerStatus
             )
             : null;
 
+    /// <summary>Returns a warning if a page mutes the tickets of other clusters. Alertmanager takes a label that both
+    /// alerts lack for equal.</summary>
+    public Check? CheckInhibitions(IEnumerable<Dictionary<string, string>> pages)
+    {
+        var muting =
+            from rule in _config.Find("inhibit_rules")?.Items ?? []
+            from page in pages
+            let ticket = new Dictionary<string, string>(page)
+            {
+                ["alertname"] = "ClustermgrTicket",
+                ["severity"] = BuiltInRules.TicketSeverity,
+            }
+            let equal = rule.GetTexts("equal")
+            where Matches(rule, "source_", page) && Matches(rule, "target_", ticket)
+            where !equal.Intersect([.. CustomRules.ClusterLabels, "alertname", "severity", "page", "ticket"]).Any()
+            select Check.Warn(
+                "inhibition",
+                $"{page["alertname"]} mutes the tickets of all clusters (equal: [{string.Join(", ", equal)}])",
+                "add cluster to equal in that entry of inhibit_rules"
+            );
+        return muting.FirstOrDefault();
+
+        static bool Matches(YamlNode rule, string side, Dictionary<string, string> alert) =>
+            AlertMatcher.Read(rule, side).All(matcher => matcher.Matches(name => alert.GetValueOrDefault(name, "")));
+    }
+
     /// <summary>Returns a warning if some instances get no alerts of their own. They do not pass alerts on.</summary>
     /// <param name="addresses">The number of addresses to which alerts are sent; 0 if that is unknown.</param>
     public Check? CheckPeers(int addresses) =>

@@ -67,6 +67,22 @@ public sealed class RouteCheckTests
         Assert.Equal(expected, TimeIntervals.Contains(config, "a", new(2026, 12, 31, 17, 0, 0, TimeSpan.Zero)));
     }
 
+    [Theory]
+    [InlineData("source_matchers: [severity=critical]", "service, instance", "warning")]
+    [InlineData("source_match: { severity: critical }", "", "warning")]
+    [InlineData("source_matchers: [severity=critical]", "cluster, instance", null)]
+    [InlineData("source_matchers: [severity=critical]", "namespace, alertname", null)]
+    [InlineData("source_matchers: [team=storage]", "instance", null)]
+    public void APageThatMutesTheTicketsOfOtherClustersIsAWarning(string source, string equal, string? expected) =>
+        Assert.Equal(
+            expected,
+            Parse(
+                    $"route: {{}}\ninhibit_rules: [{{ {source}, target_matchers: [severity=warning], equal: [{equal}] }}]"
+                )
+                .CheckInhibitions(GetPages("critical"))
+                ?.Status
+        );
+
     private static List<Dictionary<string, string>> GetPages(string severity)
     {
         var rules = CommandOutput.Run("rules", $"--severity=page={severity}").Output;
