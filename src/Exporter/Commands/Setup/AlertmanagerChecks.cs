@@ -39,6 +39,7 @@ internal static class AlertmanagerChecks
                     status.CheckSeverity(pages),
                     status.CheckGrouping(pages),
                     status.CheckInterval(pages),
+                    status.CheckDelays(pages),
                     status.CheckInhibitions(pages),
                     status.CheckPeers(addresses),
                     status.Yaml.Contains("slack.default.text", StringComparison.Ordinal) ? DefaultSlackText : null,

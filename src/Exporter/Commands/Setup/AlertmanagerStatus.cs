@@ -139,6 +139,20 @@ internal sealed class AlertmanagerStatus
             )
             : null;
 
+    /// <summary>Returns a warning if pages wait much longer than with Alertmanager's defaults.</summary>
+    public Check? CheckDelays(IEnumerable<Dictionary<string, string>> pages) =>
+        pages
+            .SelectMany(GetNotifyingRoutes)
+            .FirstOrDefault(route => route.Wait > TimeSpan.FromMinutes(1) || route.Interval > TimeSpan.FromMinutes(5))
+            is { } slow
+            ? Check.Warn(
+                "delays",
+                $"the route of pages has group_wait: {DurationText.Format(slow.Wait)} and group_interval: "
+                    + $"{DurationText.Format(slow.Interval)}; short outages never notify, and second faults wait",
+                $"in the route to {slow.Receiver}, set group_wait: 30s and group_interval: 90s"
+            )
+            : null;
+
     /// <summary>Returns a warning if a page mutes the tickets of other clusters. Alertmanager takes a label that both
     /// alerts lack for equal.</summary>
     public Check? CheckInhibitions(IEnumerable<Dictionary<string, string>> pages)

@@ -83,6 +83,11 @@ public sealed class RouteCheckTests
                 ?.Status
         );
 
+    [Theory]
+    [InlineData("group_wait: 5m", "warning"), InlineData("group_interval: 1h", "warning"), InlineData("", null)]
+    public void LongDelaysOfPagesAreAWarning(string setting, string? expected) =>
+        Assert.Equal(expected, WithRoutes($"{{ {setting} }}").CheckDelays(GetPages("critical"))?.Status);
+
     private static List<Dictionary<string, string>> GetPages(string severity)
     {
         var rules = CommandOutput.Run("rules", $"--severity=page={severity}").Output;
