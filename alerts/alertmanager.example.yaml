@@ -12,7 +12,7 @@ route:
       receiver: clustermgr-tickets
       # A group is one incident in PagerDuty or Opsgenie, so a second cause opens its own. The alerts of `rehearse` have
       # the label rehearsal, and never join the group of a real page.
-      group_by: [alertname, cluster, rehearsal]
+      group_by: [alertname, cluster, ticket, rehearsal]
       group_wait: 5m
       group_interval: 5m
       repeat_interval: 12h

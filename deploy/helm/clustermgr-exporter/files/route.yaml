@@ -2,7 +2,7 @@
 # second cause opens its own incident instead of waiting for group_interval. Delays that it omits are those of the site.
 matchers: ['alertname =~ "Clustermgr.+"']
 receiver: clustermgr-tickets
-group_by: [alertname, cluster]
+group_by: [alertname, cluster, ticket]
 routes:
   - matchers: ['alertname = "ClustermgrWatchdog"']
     receiver: clustermgr-watchdog

@@ -8,7 +8,7 @@ namespace ClustermgrExporter.Commands.Setup;
 internal sealed class AlertmanagerStatus
 {
     private const string ChildRoute =
-        """{ matchers: ['alertname=~"Clustermgr.+"'], group_by: [alertname, cluster], group_interval: 90s }""";
+        """{ matchers: ['alertname=~"Clustermgr.+"'], group_by: [alertname, cluster, ticket], group_interval: 90s }""";
 
     private readonly YamlNode _config;
     private readonly AlertRoute _root;
