@@ -117,7 +117,7 @@ public sealed partial class CoverageTests
     }
 
     /// <summary>Renders each page and each ticket as Prometheus sends it during an incident, and compares its texts
-    /// with a golden file.</summary>
+    /// with a golden file. A ticket is followed by what differs when the exporter sends it.</summary>
     [Trait(Tier.Name, Tier.Sweeps)]
     [Fact]
     public async Task EveryAlertRendersItsSummaryDescriptionAndLinks()
@@ -136,7 +136,7 @@ public sealed partial class CoverageTests
 
             Assert.Equal(
                 ["dashboard_url", "description", "runbook_url", "summary"],
-                annotations.Keys.Except(["command"]).Order(StringComparer.Ordinal)
+                annotations.Keys.Except(["command", "impact"]).Order(StringComparer.Ordinal)
             );
             Assert.Matches(
                 $@"^https://docs\.example\.com/runbooks\.md(\?cluster=[\w+]+)?#clustermgr{name.ToLowerInvariant()}$",
@@ -149,6 +149,19 @@ public sealed partial class CoverageTests
             );
             rendered.Append($"{name} ({incident.Name})\n  {annotations["summary"]}\n");
             rendered.Append($"  {Spaces().Replace(annotations["description"], " ").Trim()}\n");
+            if (Matrix.TicketNames.Contains(name))
+            {
+                var sent = DirectAlerts.Play(
+                    Incidents.FindShortest(one => one.Also is null && one.Alerts.Contains(name)) ?? incident
+                )[name];
+                rendered.Append(
+                    $"  labels: {string.Join(' ', sent.Labels.Select(label => $"{label.Key}={label.Value}"))}\n"
+                );
+                foreach (var (key, text) in sent.Annotations.OrderBy(text => text.Key, StringComparer.Ordinal))
+                {
+                    rendered.Append(annotations.GetValueOrDefault(key) == text ? "" : $"  {key}: {text}\n");
+                }
+            }
         }
         GoldenFile.AssertMatches("tests/Exporter.Scenarios/Golden/annotations.txt", rendered.ToString());
     }
