@@ -39,6 +39,7 @@ sed -n 's/^  - alert: Clustermgr//p' "$work/alerts/source/tickets.yaml" | LC_ALL
 # Later versions tell from these digests whether a site has changed its rules file.
 digests=src/Server/Alerting/Rules/released-rules.txt
 rules=$work/alerts/clustermgr.rules.yaml
+cp "$rules" "$out"
 digest=$(sha256sum <"$rules" | cut -d' ' -f1)
 grep -q "$digest" $digests || echo "$digest ${out##*/} ${rules##*/}" >>$digests
 sed -nE 's/.*clustermgr_exporter_rules_version.* > ([0-9]+)$/\1/p' "$rules" >"$out/rules-version.txt"

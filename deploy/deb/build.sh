@@ -40,7 +40,7 @@ put deploy/systemd/clustermgr-exporter.default etc/default/clustermgr-exporter
 put exporter.example.yaml usr/share/doc/clustermgr-exporter/examples/exporter.yaml
 put alerts/prometheus.example.yaml usr/share/doc/clustermgr-exporter/examples/prometheus.yaml
 put alerts/clustermgr.rules.yaml usr/share/doc/clustermgr-exporter/examples/clustermgr.rules.yaml
-# A site of 1.12.0 may load the rules under this name, and Prometheus starts without a warning if a rules file is missing.
+# A site may load the rules under this name, and Prometheus starts without a warning if a rules file is missing.
 ln -s clustermgr.rules.yaml "$root/usr/share/doc/clustermgr-exporter/examples/clustermgr-compact.rules.yaml"
 put alerts/alertmanager.example.yaml usr/share/doc/clustermgr-exporter/examples/alertmanager.yaml
 put alerts/extra.rules.example.yaml usr/share/doc/clustermgr-exporter/examples/extra.rules.yaml

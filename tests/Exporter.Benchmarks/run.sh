@@ -58,8 +58,6 @@ case $verb in
     ;;
 esac
 
-# Without this variable, release 1.12.0 evaluates its classic rules, and its CPU time is not comparable.
-[ "$verb" != versus ] || export CLUSTERMGR_EXPORTER_RULES_PROFILE=compact
 # Raise the descriptor limit: 1,000 clusters need about 10,000 connections, with both ends on this machine.
 ulimit -n "$(ulimit -Hn)"
 exec dotnet tests/Exporter.Benchmarks/bin/Release/net11.0/Exporter.Benchmarks.dll "$@"

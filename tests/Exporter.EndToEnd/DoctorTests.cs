@@ -49,7 +49,7 @@ public sealed class DoctorTests
             null,
             Ct
         );
-        var rules = If("old-rules", UpgradeTests.GetOldRules("compact"), Site.Rules);
+        var rules = If("old-rules", AlertFiles.InRepository(AlertFiles.ReleasedRules), Site.Rules);
         var secondSet = If("two-sets", folder.Write("copy.rules.yaml", ShippedAlerts.Rules));
         var job = $$"""
             scrape_configs:

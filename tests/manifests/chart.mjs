@@ -323,26 +323,8 @@ describe("rules", () => {
   });
 });
 
-describe("values of 1.12.0", () => {
-  test("the compact profile and ownTicketNames: false have no effect", () => {
-    const site = [example("production"), example("alertmanager"), example("without-prometheus")];
-    const old = { rules: { profile: "compact", ownTicketNames: false }, config: { rules: { profile: "compact" } } };
-    assert.deepEqual(render(...site, old), render(...site));
-  });
-
-  test("the classic profile is refused with the upgrade step, before the names of its alerts are", () => {
-    assertRejected({ rules: { profile: "classic", drop: ["NoLeader"] } }, /severity="critical".*upgrading\.md.*--set rules\.profile=compact/);
-    assertRejected({ config: { rules: { profile: "classic" } } }, /upgrading\.md.*--set config\.rules\.profile=compact/);
-  });
-
-  test("ownTicketNames: true is refused with the upgrade step", () =>
-    assertRejected({ rules: { ownTicketNames: true } }, /ClustermgrTicket.*upgrading\.md.*--set rules\.ownTicketNames=false/));
-
-  test("an image that would run the classic rules is refused", () => {
-    for (const tag of ["1.12.0", "v1.12.1-site"]) assertRejected({ image: { tag } }, /older than 2\.0\.0/);
-    for (const tag of ["2.0.0", "11.0.0", "latest"]) render({ image: { tag } });
-  });
-});
+test("values that the chart does not have are refused by name", () =>
+  assertRejected({ rules: { profile: "compact" } }, /profile/));
 
 describe("AlertmanagerConfig", () => {
   // Converts a route back to Alertmanager's format, as the operator does.
@@ -518,23 +500,6 @@ describe("API server", () => {
       assert.deepEqual(names(installed), expected);
       assert.equal(installed[0].spec.template.spec.containers[0].image.endsWith(":99.0.0"), source === newVersion);
     }
-  });
-
-  test("--reuse-values refuses the defaults of 1.12.0, and upgrades with the flag that the refusal names", () => {
-    createNamespace("reuse");
-    const old = join(work, "old-chart");
-    mkdirSync(old);
-    const [defaults] = parse(readFileSync(`${chart}/values.yaml`, "utf8"));
-    Object.assign(defaults.rules, { profile: "classic", ownTicketNames: false });
-    writeFileSync(join(old, "values.yaml"), JSON.stringify(defaults));
-    writeFileSync(join(old, "Chart.yaml"), JSON.stringify({ apiVersion: "v2", name: "clustermgr-exporter", version: "1.12.0" }));
-    run("helm", ["install", "test", old, "-n", "reuse", "--set=prometheusRule.enabled=true"]);
-
-    const upgrade = ["upgrade", "test", chart, "-n", "reuse", "--reuse-values"];
-    const refused = attempt("helm", upgrade);
-    assert.notEqual(refused.status, 0);
-    const notes = run("helm", [...upgrade, .../--set \S+/.exec(refused.stderr)[0].split(" ")]).stdout;
-    assert.match(notes, /severity="critical"/);
   });
 
   test("the values and the command of docs/deploy.md install the exporter with its rules", () => {

@@ -23,7 +23,7 @@ glibc=$(objdump -T "$program" | grep -oE 'GLIBC_2\.[0-9]+' | sort -uV | tail -1)
 declared=$(dpkg-deb -f "$new" Depends | grep -oE 'libc6 \(>= 2\.[0-9]+' | grep -oE '2\.[0-9]+')
 [ "$(printf '%s\n' "${glibc#GLIBC_}" "$declared" | sort -V | tail -1)" = "$declared" ] || fail "it needs $glibc, and declares $declared"
 
-say "the rules are also found under their name of 1.12.0"
+say "the rules are also found under their former name"
 dpkg-deb -x "$new" "$work/unpacked"
 cmp alerts/clustermgr.rules.yaml "$work/unpacked/usr/share/doc/clustermgr-exporter/examples/clustermgr-compact.rules.yaml"
 

@@ -36,7 +36,7 @@ for part in Refit Serilog YamlDotNet prometheus-net.AspNetCore; do
   grep -q "\"name\": \"$part\"" "clustermgr-exporter-$version.cdx.json" || fail "$part is not listed"
 done
 
-echo "-- the rules are also found under their name of 1.12.0"
+echo "-- the rules are also found under their former name"
 cmp "$work/clustermgr-exporter-$version-linux-x64"/alerts/clustermgr{,-compact}.rules.yaml
 
 echo "-- what is in the archive works"

@@ -94,7 +94,7 @@ internal sealed class SourceFlags
     public SourceFlags(bool hidden = false, bool isOneOff = false, bool ofSite = false)
     {
         _isOneOff = isOneOff;
-        All = [_configFile, Profile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
+        All = [_configFile, _rules, _url, .. _settings.Select(setting => setting.Flag), _secret];
         foreach (var option in All)
         {
             option.Hidden |=
@@ -110,8 +110,6 @@ internal sealed class SourceFlags
     }
 
     public ImmutableArray<Option> All { get; }
-
-    public Option<string> Profile { get; } = new("--rules.profile") { Hidden = true };
 
     /// <summary>Returns --config.file and --rules.file from the command line only: environment variables may be meant
     /// for other commands.</summary>
@@ -153,7 +151,7 @@ internal sealed class SourceFlags
 
         var source = new UrlSource(urls, values.MachineName) { Settings = Settings(values) };
         var rules = values.Text(_rules);
-        CheckProfile(values);
+
         if (urls.Length > 0)
         {
             if (!_isOneOff && File.Exists(defaultFile))
@@ -219,6 +217,4 @@ internal sealed class SourceFlags
         var name = $"--clustermgr.{key.Replace('_', '-')}";
         return (key, Flag.Text($"{name}={value}", $"{description}. Example: {name}={example}"));
     }
-
-    public void CheckProfile(FlagValues values) => values.Read(Profile, ClassicRules.CheckProfile);
 }

@@ -21,7 +21,7 @@ internal static class RulesReader
         {
             return RuleSettings.Default;
         }
-        rules.Parse("profile", ClassicRules.CheckProfile);
+
         List<RuleChange> changes = [];
         var set = rules.Section("set");
         foreach (var alert in set?.TakeKeys() ?? [])

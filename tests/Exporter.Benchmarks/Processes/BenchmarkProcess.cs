@@ -22,11 +22,7 @@ internal sealed class BenchmarkProcess : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        // Release 1.12.0 stores nothing by default, and refuses this value.
-        if (program != Environment.GetEnvironmentVariable("EXPORTER_BESIDE"))
-        {
-            info.Environment["CLUSTERMGR_EXPORTER_STORAGE_PATH"] = "none";
-        }
+        info.Environment["CLUSTERMGR_EXPORTER_STORAGE_PATH"] = "none";
         var process = new Process { StartInfo = info };
         DataReceivedEventHandler take = (_, line) =>
         {

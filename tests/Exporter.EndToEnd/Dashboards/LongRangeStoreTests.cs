@@ -72,7 +72,7 @@ public sealed class LongRangeStoreTests
             select ((double)point[0]!, double.Parse((string)point[1]!, CultureInfo.InvariantCulture));
     }
 
-    /// <summary>A benchmark. At 30 days, the dashboard of 1.12.0 took 1.9 s of Prometheus' CPU time.</summary>
+    /// <summary>A benchmark.</summary>
     [Fact]
     public async Task ClusterDashboardCostsPrometheusAtMostThreeTimesAsMuchAsAnother()
     {

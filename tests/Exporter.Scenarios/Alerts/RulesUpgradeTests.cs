@@ -5,7 +5,10 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// <summary>One Prometheus replaces its rules file while a page is open.</summary>
 public sealed class RulesUpgradeTests
 {
-    private static readonly AlertRules Released = ReadReleased("compact");
+    private static readonly AlertRules Released = AlertRules.Parse(
+        AlertFiles.Text(AlertFiles.ReleasedRules),
+        "released"
+    );
 
     /// <summary>After a restart without storage, the exporter does not vote for ten minutes.</summary>
     [Theory]
@@ -20,32 +23,22 @@ public sealed class RulesUpgradeTests
         Assert.True(Assert.Single(pages) is { From.TotalMinutes: < 12, To.TotalMinutes: > 24 and < 27 });
     }
 
-    [Theory]
-    [InlineData("compact", "QuorumDown")]
-    [InlineData("classic", "QuorumLost")]
-    public void TheRulesOfTheLastReleaseStillPageAndReportTheirAge(string profile, string quorum)
+    [Fact]
+    public void TheRulesOfTheLastReleaseStillPageAndReportTheirAge()
     {
-        var rules = ReadReleased(profile);
-        var read = PromtoolRules.Parse(AlertFiles.Text(GetPath(profile))).Metrics;
+        var read = PromtoolRules.Parse(AlertFiles.Text(AlertFiles.ReleasedRules)).Metrics;
         var input = Play(16, "2:00 disk 5 broken; 5:00 kill 2 3; 8:00 start 2 3", "step=30", run =>
             run.Watchers[0].Metrics = [.. read]
         );
 
-        var timeline = input.Evaluate(rules);
+        var timeline = input.Evaluate(Released);
 
         Assert.Equal("", timeline.Errors);
-        Assert.Superset(new HashSet<string> { quorum, "DiskBroken", "RulesOutdated" }, timeline.Alerts.ToHashSet());
+        Assert.Superset(
+            new HashSet<string> { "QuorumDown", "DiskBroken", "RulesOutdated" },
+            timeline.Alerts.ToHashSet()
+        );
         Assert.DoesNotContain("ExporterOutdated", timeline.Alerts);
-    }
-
-    [Fact]
-    public void AnOpenClassicPageFiresUnderItsNewNameAtOnce()
-    {
-        var classic = ReadReleased("classic");
-
-        var timeline = Play(8, "2:00 kill 2 3", "").Evaluate(at => at.TotalMinutes < 5 ? classic : Matrix.Rules);
-
-        Assert.Equal(5, Assert.Single(timeline.Pages).From.TotalMinutes);
     }
 
     /// <summary>No rules are loaded for an hour, so nothing records the end of the page.</summary>
@@ -82,12 +75,6 @@ public sealed class RulesUpgradeTests
 
         Assert.InRange(Assert.Single(timeline.Pages, page => page.Alert == "QuorumDown").To.TotalHours, 24, 24.5);
     }
-
-    private static string GetPath(string profile) =>
-        $"tests/Exporter.Tests/Released/1.12.0/{profile}/clustermgr.rules.yaml";
-
-    private static AlertRules ReadReleased(string profile) =>
-        AlertRules.Parse(AlertFiles.Text(GetPath(profile)), profile);
 
     private static InputSeries VoteOnce(int hours)
     {

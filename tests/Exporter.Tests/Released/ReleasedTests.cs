@@ -7,17 +7,6 @@ namespace ClustermgrExporter.Tests.Released;
 /// working.</summary>
 public sealed class ReleasedTests
 {
-    /// <summary>The series of 1.12.0 that are gone on purpose. The changelog has the step for each.</summary>
-    private static readonly string[] RemovedSeries =
-    [
-        "clustermgr_condition_command_info",
-        "clustermgr_named_leader_info",
-        "clustermgr_raft_raft_applied_index",
-    ];
-
-    /// <summary>The severities of the classic alerts of 1.12.0, which are gone on purpose.</summary>
-    private static readonly string[] RemovedSeverities = ["page", "ticket"];
-
     public static string GetPath(string file) => AlertFiles.InRepository($"tests/Exporter.Tests/Released/{file}");
 
     /// <summary>Reads a state file, and replaces its loopback addresses with those of a cluster in the test's
@@ -35,7 +24,11 @@ public sealed class ReleasedTests
 
     /// <summary>The releases that tests/record-release.sh has recorded.</summary>
     public static TheoryData<string> Versions =>
-        [.. Directory.GetDirectories(GetPath("")).Select(directory => Path.GetFileName(directory))];
+        [
+            .. Directory
+                .GetFiles(GetPath(""), "series.txt", SearchOption.AllDirectories)
+                .Select(file => Directory.GetParent(file)!.Name),
+        ];
 
     [Fact]
     public void TheReleaseInTheChangelogWasRecorded() =>
@@ -44,16 +37,12 @@ public sealed class ReleasedTests
             Versions.Select(row => row.Data)
         );
 
-    /// <summary>A series may gain labels. One of the type info is a gauge, which keeps its name everywhere.</summary>
+    /// <summary>A series may gain labels.</summary>
     [Theory]
     [MemberData(nameof(Versions))]
     public void ReleasedSeriesKeepTheirNameTypeAndLabels(string version) =>
         AssertKept(
-            [
-                .. Lines($"{version}/series.txt")
-                    .Where(line => !RemovedSeries.Contains(line.Split(' ')[0]))
-                    .Select(line => line.Replace(" info ", " gauge ", StringComparison.Ordinal)),
-            ],
+            Lines($"{version}/series.txt"),
             Catalogue
                 .Cluster.Select(entry => entry.Family)
                 .Append(PageFamilies.Tickets.Family)
@@ -75,10 +64,7 @@ public sealed class ReleasedTests
             )
             select $"{firing.Groups[2]} {firing.Groups[1]} {Regex.Replace(firing.Groups[3].Value, "=\"[^\"]*\"", "")}";
 
-        AssertKept(
-            [.. Lines($"{version}/alerts.txt").Where(line => !RemovedSeverities.Contains(line.Split(' ')[1]))],
-            declared.Concat(fired)
-        );
+        AssertKept(Lines($"{version}/alerts.txt"), declared.Concat(fired));
     }
 
     /// <summary>Routes and silences match the label ticket.</summary>
@@ -91,8 +77,8 @@ public sealed class ReleasedTests
             .Select(alert => alert.Name[BuiltInRules.Prefix.Length..]);
 
         Assert.NotEmpty(Lines($"{version}/tickets.txt"));
-        // LeaderNotListed has become a trigger of the page MonitoringBlind, as the changelog says.
-        Assert.Empty(Lines($"{version}/tickets.txt").Except([.. today, "LeaderNotListed"]));
+
+        Assert.Empty(Lines($"{version}/tickets.txt").Except(today));
     }
 
     [Theory]

@@ -73,6 +73,7 @@ public sealed class StoredFilesTests
     }
 
     [Theory]
+    [InlineData(Release)]
     [MemberData(nameof(ReleasedTests.Versions), MemberType = typeof(ReleasedTests))]
     public void TheFilesOfAReleaseOpenWhole(string version)
     {
@@ -225,6 +226,9 @@ public sealed class StoredFilesTests
             ("members", hasPeers),
             ("processes", exporter.Registry.Processes.Find(ClusterDiagram.Cluster("1L"), "blobnode") is not null),
         ];
-        return (string.Join(' ', files.Where(file => file.IsUsed).Select(file => file.File)), incidents);
+        return (
+            string.Join(' ', files.Where(file => file.IsUsed).Select(file => file.File).DefaultIfEmpty("none")),
+            incidents
+        );
     }
 }

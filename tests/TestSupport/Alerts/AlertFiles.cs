@@ -6,6 +6,7 @@ namespace ClustermgrExporter.Tests.Support;
 internal static class AlertFiles
 {
     public const string Rules = "alerts/clustermgr.rules.yaml",
+        ReleasedRules = "tests/Exporter.Tests/Released/2.0.0/clustermgr.rules.yaml",
         Tickets = "alerts/source/tickets.yaml";
 
     /// <summary>The alerts for Prometheus with the Watchdog, and then the tickets that the exporter decides.</summary>

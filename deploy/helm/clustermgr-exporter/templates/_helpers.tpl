@@ -100,7 +100,7 @@ labels: {{- include "clustermgr-exporter.labels" . | nindent 2 }}
 {{- end }}
 {{- $files := dict }}
 {{- $rules := include "clustermgr-exporter.rules" . }}
-{{- if omit ($config.rules | default dict) "profile" }}
+{{- if $config.rules }}
   {{- fail "move config.rules to rules, so that Prometheus gets the changes too" }}
 {{- end }}
 {{- $_ := unset $config "rules" }}

@@ -2,7 +2,6 @@
      `clustermgr-exporter rules` with the corresponding flags. The rules are handled as data and never pass through tpl,
      so Prometheus' templates in them stay intact. */}}
 {{- define "clustermgr-exporter.rules" -}}
-{{- include "clustermgr-exporter.checkUpgrade" . }}
 {{- $changes := deepCopy .Values.rules }}
 {{- $text := .Files.Get "files/clustermgr.rules.yaml" }}
 {{- if or $changes.watchdog (and .Values.alertmanagerConfig.enabled (.Values.alertmanagerConfig.receivers).watchdog) }}

@@ -31,19 +31,11 @@ internal sealed class EarlierRules(RulesFile file, string next)
     public string? FindLostSeverity()
     {
         const string Next = BuiltInRules.PageSeverity;
-        var pages = _nextAlerts
-            .Where(alert => alert.Severity == Next)
-            .Select(page => page.Name)
-            .Union(ClassicRules.Pages);
+        var pages = _nextAlerts.Where(alert => alert.Severity == Next).Select(page => page.Name);
         var severities = _alerts.Where(alert => pages.Contains(alert.Name)).CountBy(page => page.Severity);
         return severities.DefaultIfEmpty(new(Next, 0)).MaxBy(severity => severity.Value).Key is var usual and not Next
             ? $"the pages in {file.Path} have severity=\"{usual}\", and the new ones would miss that route. "
                 + $"Add --severity=page={usual} to keep it, or --severity=page={Next} to change it"
-                + (
-                    ClassicRules.Recognize(_alerts.ConvertAll(alert => alert.Name))
-                        ? $". Those are the classic rules: {ClassicRules.UpgradeStep}"
-                        : ""
-                )
             : null;
     }
 }

@@ -18,7 +18,7 @@ internal static class RulesCommand
                 + "Example: --format=operator"
         );
         var file = Flag.Text("--config.file=FILE", "The exporter's configuration, which changes the rules.");
-        var profile = new Option<string>("--profile") { Hidden = true };
+
         var watchdog = Flag.Switch("--watchdog", "Add an alert that always fires, for a dead man's switch");
         var runbooks = Flag.Text(
             "--runbook-url=URL",
@@ -54,7 +54,7 @@ internal static class RulesCommand
                 )
                 + ".\n\nExit code: 0 printed or written, 1 the file cannot be written, 2 a flag is invalid, "
                 + "or pages would lose their severity.",
-            [file, profile, watchdog, .. flags.All, runbooks, dashboards, sets, drops, output],
+            [file, watchdog, .. flags.All, runbooks, dashboards, sets, drops, output],
             (values, session) =>
             {
                 var parse = values.Parse;
@@ -63,10 +63,7 @@ internal static class RulesCommand
                 var config = ReadConfig(values, file);
                 var target = parse.GetValue(output) is { } path ? new RulesOutput(path, values.Errors) : null;
                 var replaced = target?.Replaced;
-                if (values.IsGiven(profile))
-                {
-                    values.Read(profile, ClassicRules.CheckProfile);
-                }
+
                 var editor = new RuleEditor(
                     (_, text) => values.Errors.Add(text),
                     (_, text) => values.Warnings.Add(text)

@@ -62,12 +62,12 @@ internal sealed class ServeFlags
         if (_isDemo)
         {
             // Reject cluster flags on the command line only: environment variables may be meant for other commands.
-            var refused = All.Remove(Source.Profile)
-                .Where(option => option.Hidden && (option == _check ? values.IsSet(_check) : values.IsGiven(option)));
+            var refused = All.Where(option =>
+                option.Hidden && (option == _check ? values.IsSet(_check) : values.IsGiven(option))
+            );
             values.Errors.AddRange(
                 refused.Select(option => $"{option.Name} cannot be used here: the clusters are simulated")
             );
-            Source.CheckProfile(values);
         }
         else if (source is null && values.Errors.Count == 0)
         {

@@ -34,10 +34,6 @@ internal sealed class LoadedRules(List<JsonNode> loaded, ExporterConfig config, 
     /// <param name="version">The version of the rules that the running exporter ships.</param>
     public Check Judge(double? version)
     {
-        if (ClassicRules.Recognize(loaded.ConvertAll(rule => $"{rule["name"]}")))
-        {
-            return Check.Fail(Link, "the classic rules are loaded, which lack many pages", ClassicRules.UpgradeStep);
-        }
         Check?[] findings = [FindFault(), CompareVersion(version), CompareAlerts() ?? FindDoubleDelay()];
         return findings.OfType<Check>().MaxBy(check => check.Result) ?? Check.Ok(Link, $"version {version}");
     }

@@ -53,14 +53,6 @@ internal static partial class CustomRules
     /// <summary>Applies the block rules. A rules file takes the place of Prometheus' side of it.</summary>
     public static AlertRules Load(ExporterConfig config, ConfigProblems ofFile, ConfigProblems ofBlock)
     {
-        if (
-            config.Rules is { } file
-            && ClassicRules.Recognize(RuleTexts.ListAlerts(file.Text).ConvertAll(alert => alert.Name))
-        )
-        {
-            ofFile.Error(0, $"has the classic rules, which are gone; {ClassicRules.UpgradeStep}");
-            return new([]);
-        }
         var editor = new RuleEditor(
             (change, text) => ofBlock.Error(change.Line, text),
             (change, text) => ofBlock.Warning(change.Line, text)

@@ -1,4 +1,4 @@
-# The compact alert rules for CubeFS blobstore clustermgr, for Prometheus 2.42 or later, and vmalert.
+# The alert rules for CubeFS blobstore clustermgr, for Prometheus 2.42 or later, and vmalert.
 # See docs/alerting.md.
 #
 # The exporter decides who is woken, and when: change delays under `paging` in its configuration. These rules only
@@ -32,23 +32,27 @@ groups:
     annotations: &page
       runbook_url: &runbook '{{ or $externalLabels.docs_url
           (printf "(clustermgr_exporter_url_info or on (job, instance) clustermgr:url)
-            and on (job, instance) clustermgr_up{cluster=%q} or on () clustermgr:url or on () vector(0)"
-          $labels.cluster | query | first | label "url") }}/runbooks.md?cluster=
-        {{- $labels.cluster | urlquery }}#clustermgr{{ or $labels.ticket $labels.alertname $labels.page
-          | reReplaceAll "^Clustermgr|_" "" | toLower }}'
+            and on (job, instance) clustermgr_up{cluster=%q,exported_cluster=%q}
+            or on () clustermgr:url or on () vector(0)"
+          $labels.cluster (or $labels.exported_cluster "") | query | first | label "url") }}/runbooks.md?cluster=
+        {{- or $labels.exported_cluster $labels.cluster | urlquery }}#clustermgr{{
+          or $labels.ticket $labels.alertname $labels.page | reReplaceAll "^Clustermgr|_" "" | toLower }}'
       dashboard_url: &dashboard '{{ with $externalLabels.grafana_url }}
         {{- . }}/d/clustermgr-cluster?var-cluster={{ $labels.cluster | urlquery }}{{ else }}
         {{- with printf "(clustermgr_exporter_url_info or on (job, instance) clustermgr:url)
-          and on (job, instance) clustermgr_up{cluster=%q}" $labels.cluster | query }}
-        {{- . | first | label "url" }}/?cluster={{ $labels.cluster | urlquery }}{{ end }}{{ end }}'
-      summary: '{{ $labels.cluster }}:
+          and on (job, instance) clustermgr_up{cluster=%q,exported_cluster=%q}"
+          $labels.cluster (or $labels.exported_cluster "") | query }}
+        {{- . | first | label "url" }}/?cluster={{ or $labels.exported_cluster $labels.cluster | urlquery }}
+        {{- end }}{{ end }}'
+      summary: '{{ or $labels.exported_cluster $labels.cluster }}:
         {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}"
           $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}
         {{- with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}
           {{- . | sortByLabel "title" | first | label "title" }}
         {{- else }}
-          {{- if printf "absent(clustermgr_page{cluster=%q,page=%q,subject=%q})"
-            $labels.cluster $labels.page (or $labels.subject "") | query }}Held: {{ end }}
+          {{- if printf "absent(clustermgr_page{cluster=%q,exported_cluster=%q,page=%q,subject=%q})"
+            $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "")
+            | query }}Held: {{ end }}
           {{- if eq $labels.page "quorum_down" }}the quorum is lost, or there is no steady leader{{ end }}
           {{- if eq $labels.page "member_fault" }}a member is faulty: {{ or $labels.subject "" }}{{ end }}
           {{- if eq $labels.page "hosts_down" }}blobnodes are down: {{ or $labels.subject "" }}{{ end }}
@@ -68,15 +72,16 @@ groups:
           {{- with . | sortByLabel "title" | first }}{{ label "title" . }}. {{ label "advice" . }}{{ end }}
         {{- else }}The status page and the runbook say what to do. While no exporter can confirm this page, it is held:
           see "A page that is held" in alerting.md.{{ end }}'
-      command: '{{ $calls := printf "clustermgr_command_info{cluster=%q}" $labels.cluster | query
-          | sortByLabel "program" }}
+      command: '{{ $calls := printf "clustermgr_command_info{cluster=%q,exported_cluster=%q}"
+          $labels.cluster (or $labels.exported_cluster "") | query | sortByLabel "program" }}
         {{- with $calls }}{{ . | first | label "program" }}{{ else }}clustermgr-exporter{{ end }}
         {{ $info := printf "clustermgr_page_info{cluster=%q,exported_cluster=%q,page=%q,subject=%q}"
           $labels.cluster (or $labels.exported_cluster "") $labels.page (or $labels.subject "") }}
         {{- with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}
           {{- . | sortByLabel "title" | first | label "command" }}{{ else }}status{{ end }}
         {{ with $calls }}{{ . | first | label "flags" }}{{ else }}--cluster=
-        {{- $labels.cluster | reReplaceAll "''" "''\\''''" | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" }}{{ end }}'
+        {{- or $labels.exported_cluster $labels.cluster | reReplaceAll "''" "''\\''''"
+          | reReplaceAll "(?s)^(.*[^\\w@%+=:,./-].*)$" "''$1''" }}{{ end }}'
 
   - alert: ClustermgrDataAtRisk
     expr: |
@@ -278,13 +283,6 @@ groups:
         last_over_time(cubefs_cluster_page:clustermgr_page:min{page!="test_page"}[1h])) == 1
         and on (cubefs_cluster, exported_cluster, page, subject)
           label_replace(last_over_time(clustermgr_page_info[1d]), "cubefs_cluster", "$1", "cluster", "(.+)")
-      # It is firing in the classic rules, or in the compact rules of 1.5.0: take it over.
-      or min by (cubefs_cluster, exported_cluster, page, subject, host, disk_id) (label_replace(
-        last_over_time(cluster_page:clustermgr_page:min[1d]) == 1
-          and on (cluster, exported_cluster, page, subject) last_over_time(ALERTS{page!="",cubefs_cluster=""}[2m]),
-        "cubefs_cluster", "$1", "cluster", "(.+)"))
-        unless on (cubefs_cluster, exported_cluster, page, subject)
-          last_over_time(cubefs_cluster_page:clustermgr_page:min[3m])
 
 - name: clustermgr-records
   interval: 30s
@@ -318,6 +316,42 @@ groups:
           / max by (cluster, exported_cluster, node_type) (clustermgr_space_total_bytes > 0),
         "cubefs_cluster", "$1", "cluster", "(.+)"))
 
+  # One sample at the start of each hour, so that days of them are cheap to keep and to read.
+  - record: cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly
+    expr: |
+      max by (cubefs_cluster, exported_cluster, node_type) (label_replace(
+        clustermgr_space_used_bytes and clustermgr_space_used_bytes * 0 + time() % 3600 < 900,
+        "cubefs_cluster", "$1", "cluster", "(.+)"))
+      unless last_over_time(cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly[30m])
+
+  - record: cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly
+    expr: |
+      max by (cubefs_cluster, exported_cluster, node_type) (label_replace(
+        clustermgr_space_free_bytes and clustermgr_space_free_bytes * 0 + time() % 3600 < 900,
+        "cubefs_cluster", "$1", "cluster", "(.+)"))
+      unless last_over_time(cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly[30m])
+
+  # The share of all space that was filled in the last day: the rise in used space or the fall in free space, whichever
+  # is less. Used space omits broken disks and grows back during their repair, so it counts only above its recent peak.
+  - record: cubefs_cluster_node_type:clustermgr_space_filled:ratio1d
+    expr: |
+      (cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly
+          - max_over_time(cubefs_cluster_node_type:clustermgr_space_used_bytes:hourly[2d] offset 23h30m)
+        < last_over_time(cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly[1h] offset 23h30m)
+          - cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly
+        or last_over_time(cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly[1h] offset 23h30m)
+          - cubefs_cluster_node_type:clustermgr_space_free_bytes:hourly)
+      / max by (cubefs_cluster, exported_cluster, node_type) (label_replace(clustermgr_space_total_bytes > 0,
+        "cubefs_cluster", "$1", "cluster", "(.+)"))
+
+  # While the page fires, the space is divided by 1.2, so that it resolves only clearly above its thresholds.
+  - record: cubefs_cluster_node_type:clustermgr_space_judged:ratio
+    expr: |
+      last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) / 1.2
+        and on (cubefs_cluster, exported_cluster, node_type)
+          ALERTS{alertname="ClustermgrWritableSpaceCritical",alertstate="firing"}
+      or last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h])
+
   # The alerts below look back, and must not fire for a cluster that was retired meanwhile.
   - record: cluster:clustermgr_retired:bool
     expr: |
@@ -325,21 +359,19 @@ groups:
         unless on (cluster, exported_cluster) last_over_time(clustermgr_up[2m])
 
   # Dead hosts and faulty members make clustermgr report no space, and have their own pages.
-  # While the alert fires, the space is divided by 1.2, so that it resolves only clearly above its thresholds.
+  # A single large import looks like a day's growth, so that forecast pages only below 30%.
+  # The last forecast is for a runaway client: even the slowest of the last three hours fills the space in thirteen.
   - alert: ClustermgrWritableSpaceCritical
     expr: |
       label_replace(label_replace(max by (cubefs_cluster, exported_cluster, node_type) (
         last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) and (
-        (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) / 1.2
-            and on (cubefs_cluster, exported_cluster, node_type)
-              ALERTS{alertname="ClustermgrWritableSpaceCritical",alertstate="firing"}
-          or last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h])) < 0.05 # threshold: share
-        or (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) / 1.2
-            and on (cubefs_cluster, exported_cluster, node_type)
-              ALERTS{alertname="ClustermgrWritableSpaceCritical",alertstate="firing"}
-          or last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h])) < 2 # threshold: days
-          * 86400 / 3600 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[3h])
-          and last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[1h] offset 3h))
+        cubefs_cluster_node_type:clustermgr_space_judged:ratio < 0.05 # threshold: share
+        or cubefs_cluster_node_type:clustermgr_space_judged:ratio < 2 # threshold: days
+          * last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])
+          and cubefs_cluster_node_type:clustermgr_space_judged:ratio < 0.3
+        or cubefs_cluster_node_type:clustermgr_space_judged:ratio
+          < 13 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[150m])
+          and last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[1h] offset 150m))
       unless (last_over_time(cubefs_cluster_node_type:clustermgr_space_writable:ratio[1h]) == 0
         and on (cubefs_cluster, exported_cluster) (
         label_replace(last_over_time(clustermgr_client_write_obstacle_info{kind="hosts"}[3m]),
@@ -354,8 +386,9 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.cluster }} is running out of space: {{ $value | humanizePercentage }} writable'
-      description: 'Little {{ $labels.node_type }} space is left, or it lasts only days at the rate of the last hours.
+      summary: '{{ or $labels.exported_cluster $labels.cluster }} is running out of space:
+        {{ $value | humanizePercentage }} writable'
+      description: 'Little {{ $labels.node_type }} space is left, or it soon runs out at the recent rate.
         Add disks, or delete data.'
 
   - alert: ClustermgrCommitWentBack
@@ -367,7 +400,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: '{{ $labels.member }} of {{ $labels.cluster }} has lost committed entries'
+      summary: '{{ $labels.member }} of {{ or $labels.exported_cluster $labels.cluster }} has lost committed entries'
       description: 'Its commit index is lower than within the last hour: its log or its disk has lost data.
         It must not become leader.'
 
@@ -382,7 +415,7 @@ groups:
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: 'blobs of {{ $labels.cluster }} cannot be rebuilt'
+      summary: 'blobs of {{ or $labels.exported_cluster $labels.cluster }} cannot be rebuilt'
       description: 'Shard repair keeps finding too few shards of a blob. Do not pull or wipe any disk.'
 
   # 1 for a real cluster that is scraped, 0 for a retired one. It has the cluster's own name, even without honor_labels.
@@ -427,14 +460,15 @@ groups:
 
   - alert: ClustermgrExporterOutdated
     expr: |
-      label_replace(max by (cluster, exported_cluster) (clustermgr_up)
-        unless on (cluster, exported_cluster) clustermgr_command_info, "alertname", "ExporterOutdated", "", "")
+      label_replace(max by (cluster, exported_cluster) (last_over_time(clustermgr_up[3m]))
+        unless on (cluster, exported_cluster) last_over_time(clustermgr_command_info[3m]),
+        "alertname", "ExporterOutdated", "", "")
     for: 5m
     labels: { severity: critical, cubefs_cluster: '{{ $labels.cluster }}' }
     annotations:
       runbook_url: *runbook
       dashboard_url: *dashboard
-      summary: 'the exporter of {{ $labels.cluster }} is older than these rules'
+      summary: 'the exporter of {{ or $labels.exported_cluster $labels.cluster }} is older than these rules'
       description: 'No page can fire. Upgrade the exporter, or install the rules that it prints.'
 
   # The exporters of one cluster agree on its raft peers, and none reports a growing log that is shorter than another
@@ -457,9 +491,9 @@ groups:
       runbook_url: '{{ or $externalLabels.docs_url
         (query "clustermgr:url or on () vector(0)" | first | label "url") }}/runbooks.md#clustermgrnameclash'
       dashboard_url: *dashboard
-      summary: 'two different clusters have the name {{ $labels.cluster }}'
-      description: 'Two clusters have the name {{ $labels.cluster }}, so the healthy one hides the outages of the other.
-        Give each cluster its own name in the configuration of its exporters.'
+      summary: 'two different clusters have the name {{ or $labels.exported_cluster $labels.cluster }}'
+      description: 'Two clusters have the name {{ or $labels.exported_cluster $labels.cluster }}, so the healthy one
+        hides the outages of the other. Give each cluster its own name in the configuration of its exporters.'
 
 - name: clustermgr-tickets
   interval: 1m
@@ -477,7 +511,8 @@ groups:
       summary: '{{ $info := printf "clustermgr_ticket{cluster=%q,exported_cluster=%q,title!=\"\",ticket=%q,subject=%q}"
         $labels.cluster (or $labels.exported_cluster "") $labels.ticket (or $labels.subject "") }}
         {{- with printf "%s or on () last_over_time(%s[3m])" $info $info | query }}{{ . | first | label "title" }}
-        {{- else }}{{ $labels.cluster }}: {{ $labels.ticket }} {{ or $labels.subject "" }}{{ end }}'
+        {{- else }}{{ or $labels.exported_cluster $labels.cluster }}:
+        {{ $labels.ticket }} {{ or $labels.subject "" }}{{ end }}'
       description: '{{ $info := printf
         "clustermgr_ticket{cluster=%q,exported_cluster=%q,title!=\"\",ticket=%q,subject=%q}"
         $labels.cluster (or $labels.exported_cluster "") $labels.ticket (or $labels.subject "") }}
@@ -535,9 +570,9 @@ groups:
         else }}Prometheus cannot scrape an exporter whose certificate has expired.
         Renew the cert_file of its web configuration{{ end }}; no restart is needed.'
 
-  # The 11 is the version of this file.
+  # The 12 is the version of this file.
   - alert: ClustermgrRulesOutdated
-    expr: max(last_over_time(clustermgr_exporter_rules_version[3m])) > 11
+    expr: max(last_over_time(clustermgr_exporter_rules_version[3m])) > 12
     for: 15m
     labels: { severity: warning, cluster: all clusters }
     annotations:
@@ -584,5 +619,5 @@ groups:
           clustermgr_raft_peer_match_index{exported_host!=\"\"}" $labels.cluster | query }}Your scrapers add the label
         {{- with first . }}{{ range $name, $value := .Labels }} {{ $name }}{{ end }}{{ end }}, so exporters cannot
         overrule each other, and pages can be false. Give that label another name.
-        {{- else }}Target labels replace those of the exporter, so alert texts, routes and dashboards are wrong.
+        {{- else }}Target labels replace those of the exporter, so routes and dashboards are wrong.
         Set honor_labels: true (honorLabels in a ServiceMonitor).{{ end }}'
