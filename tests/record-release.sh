@@ -34,7 +34,7 @@ mkdir -p "$out" "$work/state" "$work/sidecar"
     awk '/- alert: / { name = substr($3, 11) } match($0, /labels: \{ severity: [a-z]+/) { print name, substr($0, RSTART + 20, RLENGTH - 20) }'
   sed -nE 's/^[0-9:]+ to [0-9:]+ +([a-z]+) +(\w+)\{(.*)\}$/\2 \1 \3/p' "$work/tests/Exporter.Scenarios/Alerts/timelines.txt" | sed -E 's/="[^"]*"//g'
 } | LC_ALL=C sort -u >"$out/alerts.txt"
-sed -n 's/^  - alert: Clustermgr//p' "$work/alerts/source/tickets.yaml" | LC_ALL=C sort >"$out/tickets.txt"
+grep -oP 'alert: Clustermgr\K\w+' "$work/deploy/helm/clustermgr-exporter/files/tickets.yaml" | LC_ALL=C sort >"$out/tickets.txt"
 
 # Later versions tell from these digests whether a site has changed its rules file.
 digests=src/Server/Alerting/Rules/released-rules.txt

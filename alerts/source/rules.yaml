@@ -1,5 +1,5 @@
 ## The source of ../clustermgr.rules.yaml. After a change, run tests/regenerate.sh.
-## These rules only deliver tickets. The exporter decides them by tickets.yaml.
+## These rules only deliver tickets. The exporter decides them.
 # The alert rules for CubeFS blobstore clustermgr, for Prometheus 2.42 or later, and vmalert.
 # See docs/alerting.md.
 #

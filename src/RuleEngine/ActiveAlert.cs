@@ -58,7 +58,15 @@ internal sealed class ActiveAlert(Rule rule, LabelSet labels, double activeAt)
     /// changed. Rendering every time would take a third of the CPU in a large outage.</summary>
     public AlertTexts GetTexts(Instant at, AlertTemplateGlobals site)
     {
-        if (Texts is null || (IsActiveNow && _renderedAt != at.MonotonicSeconds && !AreTextsCurrent(at, site)))
+        if (
+            Texts is null
+            || (
+                IsActiveNow
+                && !Rule.HasExternalTexts
+                && _renderedAt != at.MonotonicSeconds
+                && !AreTextsCurrent(at, site)
+            )
+        )
         {
             Texts = AlertTexts.Render(this, at, site);
             (_renderedAt, _inputHash) = (at.MonotonicSeconds, HashInputs(at, site));

@@ -13,10 +13,10 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     private const string DescriptionAnnotation = "description";
 
     /// <summary>The command annotation, with label values shell-quoted; empty if the rule has none.</summary>
-    public string Command { get; private init; } = "";
+    public string Command { get; init; } = "";
 
     /// <summary>The label title of the series that the description has read, if any.</summary>
-    public string? IncidentTitle { get; private init; }
+    public string? IncidentTitle { get; init; }
 
     /// <summary>The metrics that the templates queried; null if the texts can change while these do not.</summary>
     public string[]? Inputs { get; private init; }
@@ -24,7 +24,7 @@ internal sealed record AlertTexts(ImmutableArray<KeyValuePair<string, string>> A
     /// <summary>Whether a template queried a range of samples.</summary>
     public bool HasRange { get; private init; }
 
-    public string? Failure { get; private init; }
+    public string? Failure { get; init; }
 
     public string Summary => Find("summary") ?? Sentence;
 

@@ -17,6 +17,9 @@ internal sealed record Rule(
     /// <summary>The severity label as written in the rule, with templates unexpanded; empty if there is none.</summary>
     public string Severity => Labels.FirstOrDefault(label => label.Key == "severity").Value ?? "";
 
+    /// <summary>Whether the owner of the evaluator sets the texts of the alerts after each evaluation.</summary>
+    public bool HasExternalTexts { get; init; }
+
     public ImmutableArray<KeyValuePair<string, AlertTemplate>> LabelTemplates { get; } =
     [
         .. Labels

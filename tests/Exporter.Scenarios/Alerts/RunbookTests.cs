@@ -165,35 +165,7 @@ public sealed partial class RunbookTests
         );
     }
 
-    /// <summary>An exporter that sends a ticket itself takes the link from the ticket's own rule. CoverageTests renders
-    /// the links of Prometheus.</summary>
-    [Fact]
-    public void EveryTicketLinksToItsRunbookEntry() =>
-        Assert.All(AlertFiles.Alerts.TakeLast(Matrix.TicketNames.Count()), alert =>
-            Assert.Matches(
-                $@"/runbooks\.md(\?cluster=.*)?#{Entries().Single(entry => entry.Title == alert.Text("alert")).Anchor}$",
-                alert
-                    .Map("annotations")
-                    .Text("runbook_url")
-                    .Replace(
-                        SharedAnchor,
-                        AnchorLabel()
-                            .Match(alert.Text("expr"))
-                            .Groups[1]
-                            .Value.Replace("_", "", StringComparison.Ordinal)
-                            .ToLowerInvariant(),
-                        StringComparison.Ordinal
-                    )
-            )
-        );
-
-    private const string SharedAnchor =
-        """{{ or $labels.alertname $labels.condition | reReplaceAll "^Clustermgr|_" "" | toLower }}""";
-
     /// <summary>Matches the alert name that an expression sets, or else its first condition.</summary>
-    [GeneratedRegex("""(?s)^(?:.*"alertname", |.*?condition=)"(\w+)""")]
-    private static partial Regex AnchorLabel();
-
     [Fact]
     public void EveryLinkWithinTheRunbooksLeadsToAnEntry()
     {

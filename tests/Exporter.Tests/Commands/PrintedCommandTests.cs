@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Status.Documents;
@@ -42,13 +43,18 @@ public sealed class PrintedCommandTests
         );
 
         var commands = Matrix
-            .Rules.All.Concat(Matrix.Tickets.All)
-            .SelectMany(rule => rule.Annotations)
+            .Rules.All.SelectMany(rule => rule.Annotations)
             .Where(text => text.Key == "command")
             .Select(text => AlertTexts.Render(text.Value, context))
             .Concat(
                 Enum.GetValues<RemediationAction>()
                     .Select(action => CommandText.GetCommand(new(action, GetTarget(action)), polled.Analysis.Snapshot))
+            )
+            .Concat(
+                Enum.GetValues<TicketCommand>()
+                    .Select(command =>
+                        TicketTexts.GetCommand(command, new(Task: "balance", Disk: "5"), polled.Analysis.Snapshot)
+                    )
             )
             .Except([""])
             .ToList();

@@ -72,9 +72,7 @@ public sealed class ReleasedTests
     [MemberData(nameof(Versions))]
     public void ReleasedTicketsKeepTheirName(string version)
     {
-        var today = RuleTexts
-            .ListAlerts(AlertFiles.Text(AlertFiles.Tickets))
-            .Select(alert => alert.Name[BuiltInRules.Prefix.Length..]);
+        var today = RuleTexts.ListAlerts(TicketRules.Read()).Select(alert => alert.Name[BuiltInRules.Prefix.Length..]);
 
         Assert.NotEmpty(Lines($"{version}/tickets.txt"));
 

@@ -49,7 +49,7 @@ public sealed class ClusterVerdictTests
     {
         var ended = Page with { Kind = ConditionKind.NoLeader, FiredAt = Start };
         Assert.Equal((VerdictKind.Findings, "recovered, 2 pages still firing"), Verdict(PageWithAlerts(ended, ended)));
-        var ofRule = ended with { Kind = ConditionKind.LeaderFlapping };
+        var ofRule = ended with { Kind = ConditionKind.TermChurn };
         Assert.Equal((VerdictKind.Findings, "no incident, but 2 pages firing"), Verdict(PageWithAlerts(ended, ofRule)));
         var unread = ended with { Kind = ConditionKind.ProxiesDown };
         Assert.Equal((VerdictKind.Findings, "no incident, but 1 page firing"), Verdict(PageWithAlerts(unread)));

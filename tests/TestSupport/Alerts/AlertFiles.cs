@@ -11,7 +11,7 @@ internal static class AlertFiles
 
     /// <summary>The alerts for Prometheus with the Watchdog, and then the tickets that the exporter decides.</summary>
     public static IReadOnlyList<YamlMappingNode> Alerts { get; } =
-    [.. ListAlerts(RulesWithWatchdog), .. ListAlerts(Text(Tickets))];
+    [.. ListAlerts(RulesWithWatchdog), .. ListAlerts(TicketRules.Read())];
 
     public static string RulesWithWatchdog => $"{Text(Rules)}\n{Text("alerts/source/watchdog.yaml")}";
 
@@ -41,15 +41,7 @@ internal static class AlertFiles
 
     public static string Text(this YamlMappingNode node, string key) => ((YamlScalarNode)node.Children[key]).Value!;
 
-    /// <summary>Returns the mapping under the key, including entries inherited through a YAML merge key.</summary>
-    public static YamlMappingNode Map(this YamlMappingNode node, string key) =>
-        (YamlMappingNode)node.Children[key] is var map && map.Children.TryGetValue("<<", out var merged)
-            ? new(
-                map.Children.Where(entry => entry.Value != merged)
-                    .Concat(((YamlMappingNode)merged).Children)
-                    .DistinctBy(entry => entry.Key)
-            )
-            : map;
+    public static YamlMappingNode Map(this YamlMappingNode node, string key) => (YamlMappingNode)node.Children[key];
 
     /// <summary>Returns the list under the key, or an empty list if the key is missing.</summary>
     public static IEnumerable<YamlNode> List(this YamlMappingNode node, string key) =>

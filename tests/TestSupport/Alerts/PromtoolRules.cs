@@ -7,7 +7,12 @@ internal sealed partial record PromtoolRules(ImmutableArray<ShippedRule> All)
 {
     public static PromtoolRules Shipped { get; } = Parse(AlertFiles.Text(AlertFiles.Rules));
 
-    public static PromtoolRules Tickets { get; } = Parse(AlertFiles.Text(AlertFiles.Tickets));
+    /// <summary>The rules of the tickets, after the records of rules.yaml that they read.</summary>
+    public static PromtoolRules Tickets { get; } =
+        new([
+            .. Shipped.With(Shipped.All.Where(rule => rule.Name.EndsWith(":ratio1d", StringComparison.Ordinal))).All,
+            .. Parse(TicketRules.Read()).All,
+        ]);
 
     public IEnumerable<string> Alerts => All.Where(rule => rule.IsAlert).Select(rule => rule.Name);
 
@@ -117,6 +122,10 @@ internal sealed partial record PromtoolRules(ImmutableArray<ShippedRule> All)
 
     private static string FormatTexts(YamlMappingNode alert)
     {
+        if (!alert.Children.ContainsKey("annotations"))
+        {
+            return "";
+        }
         var texts = alert.Map("annotations").Children.ToDictionary(text => $"{text.Key}", text => $"{text.Value}");
         return $"    annotations: {JsonSerializer.Serialize(texts)}\n";
     }

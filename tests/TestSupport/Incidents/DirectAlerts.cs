@@ -23,12 +23,7 @@ internal static class DirectAlerts
             var sample = evaluator.Store.Times.Add(time.TotalSeconds, rules.MaxLookbackSeconds);
             var wall = analysis.Snapshot.WallClockAt;
             var at = evaluator.CreateInstant(sample, wall);
-            evaluator.Store.Add(
-                "clustermgr:url",
-                evaluator.InternLabels([new("url", "http://exporter:19998")]),
-                sample,
-                1
-            );
+
             evaluator.Evaluate(analysis, sample, wall);
             foreach (var alert in evaluator.Active)
             {

@@ -18,7 +18,7 @@ internal static class Matrix
     public static AlertRules Rules { get; } = AlertRules.Parse(AlertFiles.Text(AlertFiles.Rules), AlertFiles.Rules);
 
     /// <summary>The rules by which the exporter decides the tickets about a cluster.</summary>
-    public static AlertRules Tickets { get; } = TicketRules.Parse(AlertFiles.Text(AlertFiles.Tickets));
+    public static AlertRules Tickets { get; } = TicketRules.Parse(PromtoolRules.Tickets.Text);
 
     public static IEnumerable<string> PageNames =>
         Rules.All.Where(rule => rule.Severity == BuiltInRules.PageSeverity).Select(rule => rule.ShortName);

@@ -180,7 +180,7 @@ function scaled(rules) {
 /** Returns the exporter's rules.set that shortens the durations of the tickets, which the exporter decides. */
 function scaledTickets() {
   const set = {};
-  const rules = scaled(readFileSync(`${Repository}alerts/source/tickets.yaml`, 'utf8'));
+  const rules = scaled(readFileSync(`${Repository}deploy/helm/clustermgr-exporter/files/tickets.yaml`, 'utf8'));
   for (const rule of rules.split(/^ *- alert: /m).slice(1)) {
     for (const [, key, duration] of rule.matchAll(/^ *(for|keep_firing_for): *(\d+ms)$/gm)) {
       (set[rule.match(/^\w+/)[0]] ??= {})[key] = duration;

@@ -13,7 +13,7 @@
   {{- fail "files/clustermgr.rules.yaml has no rules. It is a symbolic link: use a clone that has links, or the packaged chart" }}
 {{- end }}
 
-{{- /* The changes of a ticket are checked on the exporter's rule for it, which is not part of the result. */}}
+{{- /* The changes of a ticket are checked here, but are not part of the result. */}}
 {{- $alerts := include "clustermgr-exporter.tickets" . | fromJson }}
 {{- range $name, $keys := $changes.set }}
   {{- if and $keys.severity (hasKey $alerts (trimPrefix "Clustermgr" $name)) }}
@@ -83,11 +83,11 @@
 {{- toYaml $file }}
 {{- end }}
 
-{{/* The rules of the tickets that the exporter decides, by their short names, as JSON. */}}
+{{/* The tickets that the exporter decides, by their short names, as JSON. */}}
 {{- define "clustermgr-exporter.tickets" -}}
 {{- $tickets := dict }}
-{{- range (.Files.Get "files/tickets.yaml" | fromYaml).groups }}
-  {{- range .rules }}{{ if .alert }}{{ $_ := set $tickets (trimPrefix "Clustermgr" .alert) . }}{{ end }}{{ end }}
+{{- range .Files.Get "files/tickets.yaml" | fromYamlArray }}
+  {{- $_ := set $tickets (trimPrefix "Clustermgr" .alert) (set . "expr" "") }}
 {{- end }}
 {{- toJson $tickets }}
 {{- end }}

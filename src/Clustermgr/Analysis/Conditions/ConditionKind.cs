@@ -1,25 +1,8 @@
 using System.Runtime.CompilerServices;
 using Clustermgr.Client;
 using Role = Clustermgr.Analysis.Conditions.ConditionRole;
-using Scope = Clustermgr.Analysis.Conditions.ConditionScope;
 
 namespace Clustermgr.Analysis.Conditions;
-
-public enum ConditionScope
-{
-    Cluster,
-    Member,
-    Peer,
-    Idc,
-    Host,
-    Disk,
-
-    /// <summary>A task switch, or an endpoint that is polled.</summary>
-    Task,
-
-    /// <summary>A service or node type in one IDC.</summary>
-    Service,
-}
 
 /// <summary>The catalog of conditions. Each field has the name of its ticket, or of what triggers its page.</summary>
 public sealed class ConditionKind
@@ -27,122 +10,146 @@ public sealed class ConditionKind
     private static readonly Dictionary<string, ConditionKind> ByName = new(StringComparer.Ordinal);
 
     // Quorum
-    public static readonly ConditionKind ClusterBlind = new(Scope.Cluster) { IsAlwaysExported = true };
-    public static readonly ConditionKind QuorumLost = new(Scope.Cluster) { IsAlwaysExported = true };
-    public static readonly ConditionKind NoLeader = new(Scope.Cluster) { IsAlwaysExported = true };
-    public static readonly ConditionKind NoQuorumMargin = new(Scope.Cluster) { IsAlwaysExported = true };
-    public static readonly ConditionKind TwoVoters = new(Scope.Cluster);
-    public static readonly ConditionKind TwoLeadersInOneTerm = new(Scope.Cluster) { IsAlwaysExported = true };
-    public static readonly ConditionKind LeaderDisagreement = new(Scope.Cluster) { IsAlwaysExported = true };
-    public static readonly ConditionKind VoterMismatch = new(Scope.Cluster, Role.Informational)
+    public static readonly ConditionKind ClusterBlind = new() { IsAlwaysExported = true };
+    public static readonly ConditionKind QuorumLost = new() { IsAlwaysExported = true };
+    public static readonly ConditionKind NoLeader = new() { IsAlwaysExported = true };
+    public static readonly ConditionKind NoQuorumMargin = new() { IsAlwaysExported = true };
+    public static readonly ConditionKind TwoVoters = new() { Ticket = new("30m") };
+    public static readonly ConditionKind TwoLeadersInOneTerm = new() { IsAlwaysExported = true };
+    public static readonly ConditionKind LeaderDisagreement = new() { IsAlwaysExported = true };
+    public static readonly ConditionKind VoterMismatch = new(Role.Informational)
     {
         IsAlwaysExported = true,
+        Ticket = new("30m"),
     };
-    public static readonly ConditionKind LeaderNotListed = new(Scope.Cluster);
-    public static readonly ConditionKind LeaderFlapping = new(Scope.Cluster) { IsDecidedByRule = true };
-    public static readonly ConditionKind TermChurn = new(Scope.Cluster) { IsDecidedByRule = true };
+    public static readonly ConditionKind LeaderNotListed = new();
+    public static readonly ConditionKind TermChurn = new();
 
     // Members and peers
-    public static readonly ConditionKind MemberDown = new(Scope.Member) { IsAlwaysExported = true };
-    public static readonly ConditionKind MemberHangs = new(Scope.Member);
-    public static readonly ConditionKind MemberForwarding = new(Scope.Member, Role.Informational);
-    public static readonly ConditionKind MemberAuthRefused = new(Scope.Member, Role.Informational);
-    public static readonly ConditionKind SidecarDown = new(Scope.Member, Role.Informational);
-    public static readonly ConditionKind MemberIsolated = new(Scope.Member);
-    public static readonly ConditionKind ApplyStalled = new(Scope.Member);
-    public static readonly ConditionKind ReadOnlyMember = new(Scope.Member);
-    public static readonly ConditionKind MemberDiffers = new(Scope.Member);
-    public static readonly ConditionKind TransferStuck = new(Scope.Member);
-    public static readonly ConditionKind CommitWentBack = new(Scope.Member) { IsDecidedByRule = true };
-    public static readonly ConditionKind HeartbeatsWait = new(Scope.Cluster, Role.Auxiliary);
-    public static readonly ConditionKind PeerNotReplicating = new(Scope.Peer);
-    public static readonly ConditionKind PeerSnapshot = new(Scope.Peer);
-    public static readonly ConditionKind LearnerStuck = new(Scope.Peer, Role.Informational);
-    public static readonly ConditionKind PeerAway = new(Scope.Peer, Role.Auxiliary);
-    public static readonly ConditionKind PeerLagging = new(Scope.Peer) { IsDecidedByRule = true };
+    public static readonly ConditionKind MemberDown = new() { IsAlwaysExported = true, Ticket = new("5m") };
+    public static readonly ConditionKind MemberHangs = new();
+    public static readonly ConditionKind MemberForwarding = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind MemberAuthRefused = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind SidecarDown = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind MemberIsolated = new();
+    public static readonly ConditionKind ApplyStalled = new();
+    public static readonly ConditionKind ReadOnlyMember = new() { Ticket = new("10m") };
+    public static readonly ConditionKind MemberDiffers = new() { Ticket = new("1h") };
+    public static readonly ConditionKind TransferStuck = new();
+    public static readonly ConditionKind CommitWentBack = new();
+    public static readonly ConditionKind HeartbeatsWait = new(Role.Auxiliary);
+    public static readonly ConditionKind PeerNotReplicating = new();
+    public static readonly ConditionKind PeerSnapshot = new() { Ticket = new("10m") };
+    public static readonly ConditionKind LearnerStuck = new(Role.Informational);
+    public static readonly ConditionKind PeerAway = new(Role.Auxiliary);
+    public static readonly ConditionKind PeerLagging = new();
 
     // Clients and services
-    public static readonly ConditionKind ClientsCannotWrite = new(Scope.Cluster, Role.ClientImpact)
+    public static readonly ConditionKind ClientsCannotWrite = new(Role.ClientImpact) { IsAlwaysExported = true };
+    public static readonly ConditionKind ClientsCannotRead = new(Role.ClientImpact);
+    public static readonly ConditionKind WriteRequestsFail = new(Role.ClientImpact) { IsFindingWithoutAlert = true };
+    public static readonly ConditionKind ReadRequestsFail = new(Role.ClientImpact) { IsFindingWithoutAlert = true };
+    public static readonly ConditionKind ClientTurnedAway = new(Role.Auxiliary) { IsAlwaysExported = true };
+    public static readonly ConditionKind MemberUncounted = new() { IsFindingWithoutAlert = true };
+    public static readonly ConditionKind ClientRefused = new(Role.Auxiliary);
+    public static readonly ConditionKind CanaryCannotWrite = new(Role.Auxiliary);
+    public static readonly ConditionKind CanaryProvesNothing = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind CanaryPathRefused = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind CodeModeNotLoaded = new(Role.Informational)
     {
-        IsAlwaysExported = true,
+        Ticket = new("15m", Bridges: "2m"),
     };
-    public static readonly ConditionKind ClientsCannotRead = new(Scope.Cluster, Role.ClientImpact);
-    public static readonly ConditionKind WriteRequestsFail = new(Scope.Cluster, Role.ClientImpact) { HasAlert = false };
-    public static readonly ConditionKind ReadRequestsFail = new(Scope.Cluster, Role.ClientImpact) { HasAlert = false };
-    public static readonly ConditionKind ClientTurnedAway = new(Scope.Member, Role.Auxiliary)
+    public static readonly ConditionKind DeletionsFail = new() { Ticket = new("5m", Bridges: "3m") };
+    public static readonly ConditionKind AccessUnresponsive = new() { IsFindingWithoutAlert = true };
+    public static readonly ConditionKind AccessNotMeasured = new(Role.Informational)
     {
-        IsAlwaysExported = true,
+        Ticket = new("18m", Bridges: "1m"),
     };
-    public static readonly ConditionKind MemberUncounted = new(Scope.Member) { HasAlert = false };
-    public static readonly ConditionKind ClientRefused = new(Scope.Member, Role.Auxiliary);
-    public static readonly ConditionKind CanaryCannotWrite = new(Scope.Cluster, Role.Auxiliary);
-    public static readonly ConditionKind CanaryProvesNothing = new(Scope.Cluster, Role.Informational);
-    public static readonly ConditionKind CanaryPathRefused = new(Scope.Cluster, Role.Informational);
-    public static readonly ConditionKind CodeModeNotLoaded = new(Scope.Cluster, Role.Informational);
-    public static readonly ConditionKind DeletionsFail = new(Scope.Cluster);
-    public static readonly ConditionKind AccessUnresponsive = new(Scope.Cluster) { HasAlert = false };
-    public static readonly ConditionKind AccessNotMeasured = new(Scope.Cluster, Role.Informational);
-    public static readonly ConditionKind ShardRequestsFail = new(Scope.Host);
-    public static readonly ConditionKind WritesIncomplete = new(Scope.Host);
-    public static readonly ConditionKind NoBlobnodeAnswers = new(Scope.Cluster) { HasAlert = false };
-    public static readonly ConditionKind ProxiesDown = new(Scope.Idc);
-    public static readonly ConditionKind ServiceOffline = new(Scope.Service);
-    public static readonly ConditionKind BlobnodeDown = new(Scope.Host);
-    public static readonly ConditionKind ProcessKeepsFailing = new(Scope.Host, Role.Informational);
-    public static readonly ConditionKind SlowProcess = new(Scope.Task);
-    public static readonly ConditionKind ConnectionsBlocked = new(Scope.Cluster);
-    public static readonly ConditionKind StaleData = new(Scope.Task, Role.Informational);
+    public static readonly ConditionKind ShardRequestsFail = new() { Ticket = new("5m", Bridges: "2m") };
+    public static readonly ConditionKind WritesIncomplete = new() { Ticket = new("10m") };
+    public static readonly ConditionKind NoBlobnodeAnswers = new() { IsFindingWithoutAlert = true };
+    public static readonly ConditionKind ProxiesDown = new();
+    public static readonly ConditionKind ServiceOffline = new();
+    public static readonly ConditionKind BlobnodeDown = new() { Ticket = new("10m", KeepFiringFor: "2m") };
+
+    /// <summary>Needs no delay: the outages have already been watched for 22 minutes.</summary>
+    public static readonly ConditionKind ProcessKeepsFailing = new(Role.Informational) { Ticket = new("0s") };
+    public static readonly ConditionKind SlowProcess = new() { Ticket = new("5m", Bridges: "1m") };
+    public static readonly ConditionKind ConnectionsBlocked = new() { Ticket = new("5m", Bridges: "2m") };
+    public static readonly ConditionKind StaleData = new(Role.Informational);
 
     // Volumes and space
-    public static readonly ConditionKind NoAllocatableVolumes = new(Scope.Cluster);
-    public static readonly ConditionKind NoIdleVolumes = new(Scope.Cluster, Role.Informational);
-    public static readonly ConditionKind NoVolumes = new(Scope.Cluster);
-    public static readonly ConditionKind VolumesStuckUnlocking = new(Scope.Cluster);
-    public static readonly ConditionKind VolumeAtRisk = new(Scope.Cluster);
-    public static readonly ConditionKind VolumeOneLossLeft = new(Scope.Cluster);
-    public static readonly ConditionKind RiskHigh = new(Scope.Cluster, Role.Auxiliary) { IsAlwaysExported = true };
-    public static readonly ConditionKind HostShortOfChunks = new(Scope.Cluster);
-    public static readonly ConditionKind WritableSpaceCritical = new(Scope.Cluster) { IsDecidedByRule = true };
-    public static readonly ConditionKind WritableSpaceRunway = new(Scope.Cluster) { IsDecidedByRule = true };
-    public static readonly ConditionKind IdcBottleneck = new(Scope.Idc) { IsDecidedByRule = true };
-    public static readonly ConditionKind NoSpareHost = new(Scope.Idc) { IsDecidedByRule = true };
+    public static readonly ConditionKind NoAllocatableVolumes = new();
+    public static readonly ConditionKind NoIdleVolumes = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind NoVolumes = new() { Ticket = new("30m") };
+    public static readonly ConditionKind VolumesStuckUnlocking = new() { Ticket = new("1h") };
+    public static readonly ConditionKind VolumeAtRisk = new();
+    public static readonly ConditionKind VolumeOneLossLeft = new()
+    {
+        Ticket = new("15m", Command: TicketCommand.ShowVolumes),
+    };
+    public static readonly ConditionKind RiskHigh = new(Role.Auxiliary) { IsAlwaysExported = true };
+    public static readonly ConditionKind HostShortOfChunks = new()
+    {
+        Ticket = new("15m", Command: TicketCommand.ShowVolumes),
+    };
+    public static readonly ConditionKind WritableSpaceCritical = new();
+    public static readonly ConditionKind WritableSpaceRunway = new();
+    public static readonly ConditionKind IdcBottleneck = new();
+    public static readonly ConditionKind NoSpareHost = new();
 
     /// <summary>Supplies the text of NoSpareHost. It can hold for years, so it belongs to no incident.</summary>
-    public static readonly ConditionKind HostsNeeded = new(Scope.Idc, Role.Auxiliary);
+    public static readonly ConditionKind HostsNeeded = new(Role.Auxiliary);
 
     // Disks
-    public static readonly ConditionKind DiskBroken = new(Scope.Cluster);
-    public static readonly ConditionKind DiskHung = new(Scope.Cluster);
-    public static readonly ConditionKind DiskSuspect = new(Scope.Cluster) { HasAlert = false };
-    public static readonly ConditionKind DiskCorrupt = new(Scope.Disk);
-    public static readonly ConditionKind DiskSlow = new(Scope.Disk);
+    public static readonly ConditionKind DiskBroken = new();
+    public static readonly ConditionKind DiskHung = new();
+    public static readonly ConditionKind DiskSuspect = new() { IsFindingWithoutAlert = true };
+    public static readonly ConditionKind DiskCorrupt = new()
+    {
+        Ticket = new("0s", KeepFiringFor: "5m", Command: TicketCommand.ShowDisk),
+    };
+    public static readonly ConditionKind DiskSlow = new() { Ticket = new("5m", KeepFiringFor: "5m") };
 
     /// <summary>Keeps the incident of a failed disk open until the repair has finished.</summary>
-    public static readonly ConditionKind DiskRepairing = new(Scope.Cluster) { HasAlert = false };
-    public static readonly ConditionKind DisksSilent = new(Scope.Service);
-    public static readonly ConditionKind DiskNotReplaced = new(Scope.Disk, Role.Informational);
-    public static readonly ConditionKind UnitsLeftBehind = new(Scope.Disk);
-    public static readonly ConditionKind NoSpareDisk = new(Scope.Idc, Role.Informational);
-    public static readonly ConditionKind RepairHasNoTarget = new(Scope.Idc);
-    public static readonly ConditionKind RepairLacksHost = new(Scope.Idc);
-    public static readonly ConditionKind RepairReserveLow = new(Scope.Idc);
-    public static readonly ConditionKind BrokenInTwoIdcs = new(Scope.Cluster) { IsDecidedByRule = true };
-    public static readonly ConditionKind ExpiredSurge = new(Scope.Cluster) { IsDecidedByRule = true };
+    public static readonly ConditionKind DiskRepairing = new() { IsFindingWithoutAlert = true };
+    public static readonly ConditionKind DisksSilent = new() { Ticket = new("1h", KeepFiringFor: "6m") };
+    public static readonly ConditionKind DiskNotReplaced = new(Role.Informational)
+    {
+        Ticket = new("3d", Command: TicketCommand.ShowDisk),
+    };
+    public static readonly ConditionKind UnitsLeftBehind = new()
+    {
+        Ticket = new("15m", Command: TicketCommand.ShowDisk),
+    };
+    public static readonly ConditionKind NoSpareDisk = new(Role.Informational) { Ticket = new("15m") };
+    public static readonly ConditionKind RepairHasNoTarget = new();
+    public static readonly ConditionKind RepairLacksHost = new();
+    public static readonly ConditionKind RepairReserveLow = new() { Ticket = new("1h") };
 
     // Tasks
-    public static readonly ConditionKind SchedulerLeaderDown = new(Scope.Cluster);
-    public static readonly ConditionKind SchedulerAuthRefused = new(Scope.Cluster, Role.Informational);
-    public static readonly ConditionKind RepairStalled = new(Scope.Cluster);
-    public static readonly ConditionKind DropStalled = new(Scope.Cluster);
-    public static readonly ConditionKind BlobMayBeLost = new(Scope.Cluster, Role.Informational);
-    public static readonly ConditionKind RepairOffWithBrokenDisks = new(Scope.Task);
-    public static readonly ConditionKind TaskSwitchIneffective = new(Scope.Task, Role.Informational);
-    public static readonly ConditionKind TaskSwitchUnexpected = new(Scope.Task, Role.Informational);
-    public static readonly ConditionKind TaskSwitchOff = new(Scope.Task, Role.Informational);
-
-    private ConditionKind(Scope scope, Role role = Role.Symptom, [CallerMemberName] string alert = "")
+    public static readonly ConditionKind SchedulerLeaderDown = new() { Ticket = new("2m", KeepFiringFor: "90s") };
+    public static readonly ConditionKind SchedulerAuthRefused = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind RepairStalled = new();
+    public static readonly ConditionKind DropStalled = new();
+    public static readonly ConditionKind BlobMayBeLost = new(Role.Informational) { Ticket = new("1m") };
+    public static readonly ConditionKind RepairOffWithBrokenDisks = new();
+    public static readonly ConditionKind TaskSwitchIneffective = new(Role.Informational)
     {
-        (Name, Scope, Role) = (LabelNames.ToSnakeCase(alert), scope, role);
+        Ticket = new("10m", Command: TicketCommand.ListTasks),
+    };
+    public static readonly ConditionKind TaskSwitchUnexpected = new(Role.Informational)
+    {
+        Ticket = new("15m", Command: TicketCommand.SetTaskAsExpected),
+    };
+    public static readonly ConditionKind TaskSwitchOff = new(Role.Informational)
+    {
+        Ticket = new("24h", Command: TicketCommand.EnableTask),
+    };
+
+    private ConditionKind(Role role = Role.Symptom, [CallerMemberName] string alert = "")
+    {
+        (ShortName, Name, Role) = (alert, LabelNames.ToSnakeCase(alert), role);
         No = new(this, Subject.Cluster, ConditionState.No);
         Unknown = new(this, Subject.Cluster, ConditionState.Unknown);
         ByName.Add(Name, this);
@@ -153,7 +160,8 @@ public sealed class ConditionKind
     /// <summary>The name used in metrics and the API, such as quorum_lost.</summary>
     public string Name { get; }
 
-    public Scope Scope { get; }
+    /// <summary>The name of the field and of the ticket, such as QuorumLost.</summary>
+    public string ShortName { get; }
 
     public Role Role { get; }
 
@@ -161,11 +169,11 @@ public sealed class ConditionKind
     /// view can override the others. Other kinds have no series then.</summary>
     public bool IsAlwaysExported { get; private init; }
 
-    /// <summary>Whether an alerting rule evaluates the condition instead of this analysis.</summary>
-    public bool IsDecidedByRule { get; private init; }
+    /// <summary>Null if the condition has no ticket, or if a rule in tickets.yaml decides it.</summary>
+    public TicketSettings? Ticket { get; private init; }
 
-    /// <summary>False for a condition that opens an incident but has no alerting rule.</summary>
-    public bool HasAlert { get; private init; } = true;
+    /// <summary>Whether a cluster is not healthy while this holds, even if no alert is pending or firing.</summary>
+    public bool IsFindingWithoutAlert { get; private init; }
 
     public Condition No { get; }
 

@@ -25,7 +25,6 @@ internal static class Causes
             PeerSnapshot,
             ApplyStalled,
             LeaderDisagreement,
-            LeaderFlapping,
             TermChurn,
         ],
         OfHosts =
@@ -33,8 +32,6 @@ internal static class Causes
         [
             BlobnodeDown,
             DisksSilent,
-            ExpiredSurge,
-            BrokenInTwoIdcs,
             NoAllocatableVolumes,
             NoIdleVolumes,
             NoVolumes,
@@ -50,7 +47,7 @@ internal static class Causes
         ],
         // Conditions that clustermgr's statistics wrongly show while heartbeats of running hosts are lost.
         OfStatistics = [NoAllocatableVolumes, NoVolumes, WritableSpaceCritical],
-        OfRepair = [DiskBroken, DiskRepairing, BrokenInTwoIdcs, VolumeAtRisk, VolumeOneLossLeft];
+        OfRepair = [DiskBroken, DiskRepairing, VolumeAtRisk, VolumeOneLossLeft];
 
     private static readonly ImmutableArray<WriteObstacle> Unexplained = [WriteObstacle.Canary, WriteObstacle.Requests];
 

@@ -103,7 +103,7 @@ internal sealed class ClusterRuleEvaluator(
         AddSamples(analysis, sample);
         var at = CreateInstant(sample, wall);
         Evaluate(at, isComplete);
-        return Listing.GetResult(Active, at, wall);
+        return List(Active, analysis, at, wall);
     }
 
     /// <summary>Evaluates the rules without changing any alert state or keeping any sample.</summary>
@@ -112,7 +112,7 @@ internal sealed class ClusterRuleEvaluator(
     {
         AddSamples(analysis, sample);
         var at = CreateInstant(sample, wall);
-        var result = Listing.GetResult(Preview(at), at, wall);
+        var result = List(Preview(at), analysis, at, wall);
         Store.Remove(sample);
         return result;
     }
@@ -137,6 +137,25 @@ internal sealed class ClusterRuleEvaluator(
 
     /// <summary>The alerts in the first format of the state file had no label condition.</summary>
     protected override LabelSet GetFormerLabels(LabelSet labels) => labels.With("condition", "");
+
+    private AlertList List(
+        IReadOnlyCollection<ActiveAlert> alerts,
+        ClusterAnalysis analysis,
+        Instant at,
+        DateTimeOffset wall
+    )
+    {
+        TicketTexts? texts = null;
+        foreach (
+            var ticket in alerts.Where(alert =>
+                alert.Rule.HasExternalTexts && (alert.IsActiveNow || alert.Texts is null)
+            )
+        )
+        {
+            ticket.Texts = (texts ??= new(analysis, Site, at)).Write(ticket);
+        }
+        return Listing.GetResult(alerts, at, wall);
+    }
 
     private void Add(string metric, Span<KeyValuePair<string, string>> labels, int sample, double value)
     {

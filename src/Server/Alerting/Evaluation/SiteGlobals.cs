@@ -6,7 +6,7 @@ namespace ClustermgrExporter.Alerting.Evaluation;
 
 internal static class SiteGlobals
 {
-    private const string DocsUrl = "docs_url";
+    public const string DocsUrl = "docs_url";
 
     /// <summary>Uses the configured external labels, plus docs_url if the exporter serves web pages.</summary>
     public static AlertTemplateGlobals Create(AlertingConfig? config, Uri? page)

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Status.Verdicts;
@@ -19,7 +20,9 @@ internal static class TicketRules
 
     private const string File = "tickets.yaml";
 
-    public static string Read() => EmbeddedFile.Read(File);
+    /// <summary>Returns tickets.yaml, followed by a rule for each ticket that <see cref="ConditionKind"/>
+    /// declares.</summary>
+    public static string Read() => EmbeddedFile.Read(File) + string.Concat(ConditionKind.All.Select(Format));
 
     public static AlertRules Parse(string text) => AlertRules.Parse(text, File);
 
@@ -35,8 +38,31 @@ internal static class TicketRules
         [
             .. from rule in tickets.All
             where !own.Exists(other => other.Name == rule.Name)
-            select rule.IsAlert ? rule with { Labels = [new("severity", delivery.Severity)] } : rule,
+            select rule.IsAlert
+                ? rule with
+                {
+                    Labels = [new("severity", delivery.Severity)],
+                    HasExternalTexts = true,
+                }
+                : rule,
         ];
         return new([.. own, .. added]) { Tickets = new(delivery.Labels, [.. added.Select(rule => rule.Name)]) };
+    }
+
+    private static string Format(ConditionKind kind)
+    {
+        if (kind.Ticket is not { } ticket)
+        {
+            return "";
+        }
+        var holds = $"cluster:clustermgr_condition:best{{condition=\"{kind.Name}\"}}";
+        return $"""
+
+              - alert: {BuiltInRules.Prefix}{kind.ShortName}
+                expr: {(ticket.Bridges is { } range ? $"last_over_time({holds}[{range}])" : holds)} == 1
+                for: {ticket.For}
+                keep_firing_for: {ticket.KeepFiringFor}
+
+            """;
     }
 }

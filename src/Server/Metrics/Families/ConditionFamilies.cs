@@ -38,26 +38,11 @@ internal static class ConditionFamilies
                 "If the condition can no longer be checked, the series "
                     + "stays, and its text says when the condition was last seen."
             ),
-            (lines, scraped) =>
+            (lines, analysis) =>
             {
-                var analysis = scraped.AllMembersIfMajority;
-                foreach (var condition in analysis.Diagnosis.Holding.Where(condition => !condition.Sentences.IsEmpty))
+                foreach (var text in ConditionText.List(analysis))
                 {
-                    lines.Add(
-                        true,
-                        [.. GetLabels(condition), analysis.GetTitle(condition), analysis.Describe(condition)]
-                    );
-                }
-                foreach (
-                    var (condition, _, at) in analysis.Diagnosis.NoLongerKnown.Where(past =>
-                        !past.Condition.Sentences.IsEmpty
-                    )
-                )
-                {
-                    var time = analysis.Snapshot.ToWallClock(at).ToString("HH:mm", CultureInfo.InvariantCulture);
-                    var note = $" Last confirmed at {time} UTC.";
-                    var text = Incident.Join(condition.Sentences, Incident.MaxDescription - note.Length) + note;
-                    lines.Add(true, [.. GetLabels(condition), Incident.Shorten(condition.Title), text]);
+                    lines.Add(true, [.. GetLabels(text.Condition), text.Title, text.Text]);
                 }
             }
         ),
@@ -75,18 +60,8 @@ internal static class ConditionFamilies
             "Impact of the incident that the condition belongs to, from 1 (none) to 6 (data is at risk).",
             "See clustermgr_incident for what 1 to 6 mean. A condition without an incident has the value 2 "
                 + "(degraded).",
-            analysis =>
-                analysis
-                    .AllMembersIfMajority.Diagnosis.Holding.Concat(
-                        analysis.AllMembersIfMajority.Diagnosis.NoLongerKnown.Select(past => past.Condition)
-                    )
-                    .Where(condition => !condition.Sentences.IsEmpty)
-                    .GroupBy(
-                        condition => condition.Kind,
-                        condition =>
-                            analysis.AllMembersIfMajority.FindIncident(condition)?.Impact ?? Impact.LessRedundancy
-                    ),
-            (lines, impacts) => lines.Add(ToNumber(impacts.Min()), impacts.Key.Name)
+            analysis => ConditionText.GetImpacts(ConditionText.List(analysis)),
+            (lines, worst) => lines.Add(ToNumber(worst.Value), worst.Key.Name)
         ),
         Each(
             "clustermgr_incident",
@@ -105,7 +80,7 @@ internal static class ConditionFamilies
         ),
     ];
 
-    private static long ToNumber(Impact impact) => 1 + (long)Impact.None - (long)impact;
+    public static long ToNumber(Impact impact) => 1 + (long)Impact.None - (long)impact;
 
     private static string[] GetLabels(Condition condition)
     {

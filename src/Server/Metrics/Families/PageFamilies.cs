@@ -61,7 +61,10 @@ internal static class PageFamilies
             "See clustermgr_incident for what 1 to 6 mean.",
             analysis => analysis.Paging.Open,
             (lines, page) =>
-                lines.Add(page.State == PageState.Recovering ? 0 : Impact.None + 1 - page.Impact, GetLabels(page.Key))
+                lines.Add(
+                    page.State == PageState.Recovering ? 0 : ConditionFamilies.ToNumber(page.Impact),
+                    GetLabels(page.Key)
+                )
         ),
         Lines(
             "clustermgr_page",

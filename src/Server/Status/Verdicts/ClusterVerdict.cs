@@ -28,7 +28,11 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
             return new(VerdictKind.Unknown, worst ?? UiMessages.Undetermined(reason));
         }
         var isUrgent = status.Incidents is [{ IsUrgent: true }, ..];
-        if (alerts.IsEmpty && !isUrgent && analysis.Diagnosis.Holding.All(condition => condition.Kind.HasAlert))
+        if (
+            alerts.IsEmpty
+            && !isUrgent
+            && !analysis.Diagnosis.Holding.Any(condition => condition.Kind.IsFindingWithoutAlert)
+        )
         {
             // A pending alert is a finding, also for the exit code of status, however long it still waits.
             return !status.Alerts.IsEmpty

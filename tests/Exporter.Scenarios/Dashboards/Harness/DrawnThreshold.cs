@@ -49,7 +49,7 @@ internal sealed partial record DrawnThreshold(
         Spaces().Replace(Regex.Replace(Rule.Text("expr"), "#.*", ""), " ").Contains(Words, StringComparison.Ordinal);
 
     /// <summary>Red for pages, yellow for tickets.</summary>
-    public string Colour => Rule.Map("labels").Text("severity") == BuiltInRules.PageSeverity ? "red" : "yellow";
+    public string Colour => Matrix.PageNames.Contains(Alert) ? "red" : "yellow";
 
     private YamlDotNet.RepresentationModel.YamlMappingNode Rule =>
         AlertFiles.Alerts.Single(alert => alert.Text("alert") == AlertTimeline.Prefix + Alert);

@@ -19,21 +19,4 @@ public sealed class GeneratedRulesTests
             Assert.Matches($@"alert: Clustermgr{name}\n[^""]*""{LabelNames.ToSnakeCase(name)}""", generated)
         );
     }
-
-    [Fact]
-    public void ARecordThatBothFilesHaveIsTheSameInBoth()
-    {
-        var pairs = Records(TicketRules.Read())
-            .Join(Records(BuiltInRules.Read()), rule => rule.Key, rule => rule.Key, (ticket, page) => (ticket, page))
-            .ToList();
-
-        Assert.NotEmpty(pairs);
-        Assert.All(pairs, pair => Assert.Equal(pair.page.Value, pair.ticket.Value));
-
-        static IEnumerable<KeyValuePair<string, string>> Records(string text) =>
-            from @group in TrustedYaml.Parse(text, "rules").Get("groups").Items
-            from rule in @group.Get("rules").Items
-            where rule.Find("record") is not null
-            select KeyValuePair.Create(rule.Get("record").Text, rule.Get("expr").Text);
-    }
 }
