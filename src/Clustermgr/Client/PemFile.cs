@@ -112,7 +112,7 @@ public static partial class PemFile
 
     private static (string Text, bool IsWorldReadable) ReadText(string path, string block, string marker)
     {
-        var file = FileText.Read(path, MaxBytes, latin1: true);
+        var file = FileText.Read(path, MaxBytes, allowsAnyByte: true);
         if (file.Text is not { } text)
         {
             throw new InvalidDataException($"{Quoted.From(path)}: {file.Problem}; name a PEM file");

@@ -6,10 +6,17 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
 {
     public const string Denied = "permission denied";
 
-    private static readonly UTF8Encoding StrictUtf8 = new(false, throwOnInvalidBytes: true);
+    /// <summary>Stands for invalid bytes. Unlike U+FFFD, no text contains it.</summary>
+    private const char Invalid = '\uFFFF';
 
-    /// <param name="latin1">True to accept any byte, since a PEM file may have comments in any encoding.</param>
-    public static FileText Read(string path, int maxBytes, bool latin1 = false)
+    private static readonly Encoding Utf8 = Encoding.GetEncoding(
+        "utf-8",
+        EncoderFallback.ExceptionFallback,
+        new DecoderReplacementFallback($"{Invalid}")
+    );
+
+    /// <param name="allowsAnyByte">True for a PEM file, which may have comments in any encoding.</param>
+    public static FileText Read(string path, int maxBytes, bool allowsAnyByte = false)
     {
         try
         {
@@ -27,12 +34,15 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
             var readByAll =
                 !OperatingSystem.IsWindows()
                 && (File.GetUnixFileMode(file.SafeFileHandle) & UnixFileMode.OtherRead) != 0;
-            return ReadAllBytes(file, maxBytes) is { } bytes
-                ? Decode(bytes, latin1 ? Encoding.Latin1 : StrictUtf8) with
-                {
-                    IsWorldReadable = readByAll,
-                }
-                : FromProblem($"is larger than {maxBytes / 1024} KiB");
+            using var reader = new StreamReader(file, Utf8);
+            return ReadToEnd(reader, maxBytes) switch
+            {
+                null => FromProblem($"is larger than {maxBytes / 1024} KiB"),
+                var text when !allowsAnyByte && text.IndexOf(Invalid) is >= 0 and var at => FromProblem(
+                    $"is not UTF-8 text (line {1 + text.AsSpan(0, at).Count('\n')}); save it as UTF-8"
+                ),
+                var text => new(text, "", readByAll),
+            };
         }
         catch (Exception e)
             when (e is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
@@ -42,36 +52,18 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
     }
 
     /// <summary>Returns null if the file exceeds the limit. Does not use Length, which a pipe lacks.</summary>
-    private static byte[]? ReadAllBytes(Stream file, int maxBytes)
+    private static string? ReadToEnd(StreamReader reader, int limit)
     {
-        var bytes = new MemoryStream();
-        var buffer = new byte[8 << 10];
-        while (bytes.Length <= maxBytes && file.Read(buffer) is > 0 and var read)
+        var text = new StringBuilder();
+        var buffer = new char[4 << 10];
+        while (text.Length <= limit && reader.Read(buffer) is > 0 and var read)
         {
-            bytes.Write(buffer, 0, read);
+            text.Append(buffer, 0, read);
         }
-        return bytes.Length > maxBytes ? null : bytes.ToArray();
+        return text.Length > limit ? null : text.ToString();
     }
 
     private static FileText FromProblem(string problem) => new(null, problem, false);
-
-    private static FileText Decode(ReadOnlySpan<byte> bytes, Encoding encoding)
-    {
-        if (encoding == Encoding.Latin1 && bytes.StartsWith(Encoding.Unicode.Preamble))
-        {
-            return new(Encoding.Unicode.GetString(bytes[2..]), "", false); // PowerShell redirects output as UTF-16
-        }
-        try
-        {
-            var mark = bytes.StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
-            return new FileText(encoding.GetString(bytes[mark..]), "", false);
-        }
-        catch (DecoderFallbackException e)
-        {
-            var line = 1 + bytes[..Math.Clamp(e.Index, 0, bytes.Length)].Count((byte)'\n');
-            return FromProblem($"is not UTF-8 text (line {line}); save it as UTF-8");
-        }
-    }
 
     private static string DescribeReason(Exception e) =>
         e switch

@@ -62,7 +62,7 @@ internal static class TlsFiles
     /// <summary>Hashes the contents of a file. An absent or unreadable file counts as empty.</summary>
     public static string Hash(string? path)
     {
-        var text = path is null ? "" : FileText.Read(path, MaxBytes, latin1: true).Text ?? "";
+        var text = path is null ? "" : FileText.Read(path, MaxBytes, allowsAnyByte: true).Text ?? "";
         return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 }

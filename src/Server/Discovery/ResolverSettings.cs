@@ -17,7 +17,7 @@ internal sealed record ResolverSettings(ImmutableArray<IPEndPoint> Servers, Immu
     /// <summary>Reads /etc/resolv.conf. An unreadable file gives the defaults, as in the C library. The result is not
     /// cached, because DHCP may change the servers.</summary>
     public static ResolverSettings ReadSystem() =>
-        Parse(FileText.Read("/etc/resolv.conf", maxBytes: 1 << 20, latin1: true).Text ?? "");
+        Parse(FileText.Read("/etc/resolv.conf", maxBytes: 1 << 20, allowsAnyByte: true).Text ?? "");
 
     /// <summary>Parses the content of resolv.conf. Unknown lines are ignored, as in the C library.</summary>
     public static ResolverSettings Parse(string text)

@@ -38,12 +38,13 @@ public sealed class LoadTests(ConfigFolder folder) : IClassFixture<ConfigFolder>
     }
 
     [Fact]
-    public void ConfigFileThatIsNotUtf8IsRejected()
+    public void AByteOrderMarkSelectsTheEncodingAndInvalidBytesAreRejected()
     {
         const string Reason =
             "FOLDER/exporter.yaml: is not UTF-8 text (line 1); save it as UTF-8; name a configuration file, "
             + "exporter.example.yaml shows all keys";
-        Assert.Equal([Reason], ErrorsOf([.. Encoding.Unicode.GetPreamble(), .. Encoding.Unicode.GetBytes(Minimal)]));
+        Assert.Empty(ErrorsOf([.. Encoding.Unicode.GetPreamble(), .. Encoding.Unicode.GetBytes(Minimal)]));
+        Assert.Equal([Reason], ErrorsOf([.. Encoding.UTF8.Preamble, 0xc3, 0x28, .. Encoding.UTF8.GetBytes(Minimal)]));
         Assert.Equal([Reason], ErrorsOf([0xc3, 0x28, .. Encoding.UTF8.GetBytes(Minimal)]));
     }
 

@@ -23,7 +23,7 @@ public sealed class ConfigFolder : IDisposable
         Write("secret-empty", "\n");
         Write("secret-two-lines", "one\ntwo\n");
         Write("secret-huge", new string('x', 20_000));
-        File.WriteAllBytes(PathOf("secret-binary"), [0xff, 0xfe, 0x00]);
+        File.WriteAllBytes(PathOf("secret-binary"), [0xc3, 0x28, 0x00]);
         Directory.CreateDirectory(PathOf("folder"));
         Write("not.pem", "just text");
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

@@ -20,11 +20,9 @@ internal sealed class RulesOutput
             return;
         }
         var (text, problem, _) = FileText.Read(path, RulesReader.MaxBytes);
-        if (text is null || text.Contains('\0', StringComparison.Ordinal))
+        if (text is null)
         {
-            errors.Add(
-                $"--output {path}: {(text is null ? problem : "is not UTF-8 text")}. " + "To replace it, move it away"
-            );
+            errors.Add($"--output {path}: {problem}. To replace it, move it away");
             return;
         }
         Replaced = new(Path.GetFullPath(path), text);

@@ -102,7 +102,7 @@ public sealed class RulesOutputTests : IDisposable
     }
 
     [Theory]
-    [InlineData("utf-16", "\n", 0, "is not UTF-8 text")]
+    [InlineData("utf-16", "\n", 0, "--severity=page=p1")]
     [InlineData("utf-8", "\n", 4 << 20, "move it away")]
     [InlineData("utf-8", "\r", 0, "--severity=page=p1")]
     public void PagesInAFileThatIsHardToReadKeepTheirSeverity(
