@@ -1,10 +1,7 @@
 namespace Clustermgr.Configuration;
 
-/// <summary>Where an exporter stands in a cluster: one of the three cases below.</summary>
-public abstract record ExporterRole
-{
-    private protected ExporterRole() { }
-}
+/// <summary>Where an exporter stands in a cluster.</summary>
+public closed record ExporterRole;
 
 /// <summary>Watches the members from elsewhere.</summary>
 public sealed record CentralExporter : ExporterRole;

@@ -2,7 +2,7 @@ namespace ClustermgrExporter.RuleEngine.PromQl;
 
 /// <summary>A PromQL expression, with the semantics of Prometheus 3. Only the subset that the built-in rules need is
 /// supported; the parser rejects everything else.</summary>
-internal abstract class Expression
+internal closed class Expression
 {
     /// <summary>Most results are empty. No caller changes a result, so they share one list.</summary>
     protected static readonly List<Element> Nothing = [];
