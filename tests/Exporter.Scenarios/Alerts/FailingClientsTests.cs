@@ -78,9 +78,6 @@ public sealed class FailingClientsTests
         Assert.All(pages.Zip(wanted), pair =>
             Assert.InRange(pair.First.From, 60, IncidentRun.Time($"{pair.Second[^1]}:00").TotalSeconds)
         );
-        Assert.DoesNotContain(pages, page =>
-            steps.Contains("13:00") && page.From > 780 && page.FirstTitle.Contains("10.4.0.1")
-        );
     }
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
@@ -89,6 +86,15 @@ public sealed class FailingClientsTests
         var input = PageRulesTests.Play(18, "2:00 vanish 3; 2:03 fault 1 auth", "beside canary refresh=10");
 
         Assert.Contains(input.GetSentPages(Matrix.Rules), page => page.From < 5 * 60);
+    }
+
+    [Fact]
+    public void ALaterOutageIsNotBlamedOnAnAccessServiceThatWasDeadBefore()
+    {
+        var pages = Play(16, "1:00 service ACCESS off z0; 13:00 failures 100").GetSentPages(Matrix.Rules);
+
+        var later = Assert.Single(pages, page => page.From > 13 * 60);
+        Assert.DoesNotContain("10.4.0.1", later.FirstTitle, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -412,7 +418,10 @@ public sealed class FailingClientsTests
             ""
         );
 
-        Assert.DoesNotContain(input.GetSentPages(Matrix.Rules), page => !(page.To < 10 * 60));
+        var pages = input.GetSentPages(Matrix.Rules);
+
+        Assert.Contains(pages, page => page.Alert == "HostsDown");
+        Assert.All(pages, page => Assert.InRange(page.To ?? 0, 6 * 60, 10 * 60));
     }
 
     [Fact]
