@@ -1,7 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Parsing;
-using Clustermgr.Sources.Services;
 
 namespace ClustermgrExporter.Access;
 

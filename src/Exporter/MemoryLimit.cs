@@ -1,6 +1,6 @@
 using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
-using Clustermgr.Client;
+using Clustermgr.Parsing;
 
 namespace ClustermgrExporter;
 

@@ -1,6 +1,7 @@
 using System.CommandLine.Invocation;
-using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using Clustermgr.Parsing;
 using ClustermgrExporter;
 using ClustermgrExporter.Commands;
 using ClustermgrExporter.Commands.Admin;

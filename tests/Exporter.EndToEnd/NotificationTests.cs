@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net.Http.Json;
 using ClustermgrExporter.Alerting.Sending;
 using Microsoft.AspNetCore.Http;
 

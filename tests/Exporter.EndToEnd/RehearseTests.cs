@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-
 namespace ClustermgrExporter.EndToEnd;
 
 /// <summary>Runs the rehearse command against a real Alertmanager with the shipped routes and a webhook

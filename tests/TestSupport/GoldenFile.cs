@@ -1,5 +1,3 @@
-using Xunit;
-
 namespace ClustermgrExporter.Tests.Support;
 
 /// <summary>Compares output with a file in the repository. tests/regenerate.sh rewrites the files instead, so that

@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;

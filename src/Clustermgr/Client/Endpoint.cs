@@ -20,3 +20,14 @@ public enum Endpoint
     /// <summary>GET /stats/leader and /stats/disk/migrating, sent to the scheduler instead of a member.</summary>
     Scheduler,
 }
+
+/// <summary>The values by which polls are counted.</summary>
+public static class PollLabels
+{
+    public static readonly Outcome[] Outcomes = Enum.GetValues<Outcome>();
+
+    public static readonly Endpoint[] MemberEndpoints =
+    [
+        .. Enum.GetValues<Endpoint>().Where(endpoint => endpoint != Endpoint.Scheduler),
+    ];
+}

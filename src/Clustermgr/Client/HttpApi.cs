@@ -1,3 +1,4 @@
+using Clustermgr.Parsing;
 using Refit;
 
 namespace Clustermgr.Client;

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Clustermgr.Configuration;
 
 namespace Clustermgr.Client;
 

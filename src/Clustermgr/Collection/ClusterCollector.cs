@@ -1,4 +1,6 @@
 using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Parsing;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;

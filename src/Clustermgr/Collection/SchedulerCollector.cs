@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;

@@ -1,5 +1,3 @@
-using Clustermgr.Client;
-
 namespace Clustermgr.Configuration;
 
 public sealed record ClusterConfig

@@ -1,5 +1,4 @@
 using System.Buffers;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 
 namespace Clustermgr.Configuration;

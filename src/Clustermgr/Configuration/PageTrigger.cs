@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Configuration;
 

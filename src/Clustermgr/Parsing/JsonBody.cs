@@ -1,5 +1,4 @@
 using System.Text.Unicode;
-using Clustermgr.Client;
 
 namespace Clustermgr.Parsing;
 

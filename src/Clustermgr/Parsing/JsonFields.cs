@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Stat;
-
 namespace Clustermgr.Parsing;
 
 /// <summary>Reads the fields of one JSON object by name. A value of the wrong type counts as missing. A duplicate field

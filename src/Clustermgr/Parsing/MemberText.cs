@@ -1,11 +1,11 @@
 using Clustermgr.Formatting;
-using Clustermgr.Sources;
 
 namespace Clustermgr.Parsing;
 
-internal static class MemberText
+public static class MemberText
 {
-    public const int MaxBytes = Thresholds.MaxTextBytes;
+    /// <summary>A host name has at most 253 bytes, and clustermgr sends nothing longer.</summary>
+    public const int MaxBytes = 256;
 
     private const string Ellipsis = "…";
 

@@ -1,5 +1,4 @@
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Parsing;
 

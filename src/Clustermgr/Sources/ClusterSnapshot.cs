@@ -168,7 +168,7 @@ public sealed record ClusterSnapshot
                 {
                     Name = member.Name,
                     Address = member.Address,
-                    Tallies = [.. LabelNames.MemberEndpoints.Select(_ => EndpointTally.Zero)],
+                    Tallies = [.. PollLabels.MemberEndpoints.Select(_ => EndpointTally.Zero)],
                 }),
             ],
             Switches =

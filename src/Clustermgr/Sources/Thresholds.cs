@@ -48,10 +48,6 @@ public static class Thresholds
     /// <summary>Maximum number of disks that are read per state, except for normal disks.</summary>
     public const int MaxListedDisks = 10_000;
 
-    /// <summary>Maximum length of a string from a member, in UTF-8 bytes. A host name has at most 253, and clustermgr
-    /// sends nothing longer.</summary>
-    public const int MaxTextBytes = 256;
-
     /// <summary>Maximum number of IDCs in one response. Volumes span one to three.</summary>
     public const int MaxIdcs = 64;
 

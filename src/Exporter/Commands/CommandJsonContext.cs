@@ -16,7 +16,8 @@ namespace ClustermgrExporter.Commands;
     NewLine = "\n"
 )]
 [JsonSerializable(typeof(StatusJsonDocument))]
-[JsonSerializable(typeof(StatusCluster))]
+[JsonSerializable(typeof(ClusterDetail))]
+[JsonSerializable(typeof(WithoutDocument))]
 [JsonSerializable(typeof(JsonObject))]
 [JsonSerializable(typeof(AlertDocument[]), GenerationMode = JsonSourceGenerationMode.Default)]
 [JsonSerializable(typeof(TaskListDocument))]

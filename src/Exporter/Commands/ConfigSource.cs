@@ -1,4 +1,3 @@
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;

@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 

@@ -1,4 +1,4 @@
-using Clustermgr.Client;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands;

@@ -1,4 +1,3 @@
-using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands;

@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Evaluation;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Alerting.State;

@@ -1,4 +1,4 @@
-using Clustermgr.Client;
+using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Configuration;
 

@@ -1,4 +1,3 @@
-using Clustermgr.Client;
 using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Configuration;

@@ -1,4 +1,3 @@
-using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;

@@ -2,6 +2,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Client;
 using Clustermgr.Formatting;
+using Clustermgr.Parsing;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;

@@ -1,5 +1,5 @@
-using Clustermgr.Client;
 using Clustermgr.Collection;
+using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Logging;
 

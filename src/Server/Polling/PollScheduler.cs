@@ -1,4 +1,4 @@
-using Clustermgr.Client;
+using Clustermgr.Parsing;
 
 namespace ClustermgrExporter.Polling;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;

@@ -1,7 +1,4 @@
-using System.Text;
-using System.Text.Json;
 using Clustermgr.Formatting;
-using ClustermgrExporter.Alerting.State;
 
 namespace ClustermgrExporter.Storage;
 
@@ -20,15 +17,23 @@ internal static class StorageOwner
         try
         {
             var owner = File.ReadAllText(Path.Combine(directory, AddressFile)).Trim();
-            var faults = File.ReadAllBytes(Path.Combine(directory, FaultFile.Name));
-            var stored = StoredJson
-                .Read(faults, FaultJson.Default.FaultDocument)
-                .Clusters.Select(saved => saved.Cluster);
+            using var faults = JsonDocument.Parse(File.ReadAllText(Path.Combine(directory, "faults.json")));
+            var stored = faults
+                .RootElement.GetProperty("clusters")
+                .EnumerateArray()
+                .Select(saved => saved.GetProperty("cluster").GetString());
             return owner == listen || stored.Intersect(clusters).Any() ? null : TextSanitizer.Clean(owner);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
+        catch (Exception e)
+            when (e
+                    is IOException
+                        or UnauthorizedAccessException
+                        or JsonException
+                        or KeyNotFoundException
+                        or InvalidOperationException
+            )
         {
-            return null; // 2.0.0 recorded no address
+            return null; // 2.0.0 recorded no address, and a damaged file is set aside later
         }
     }
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
+using Clustermgr.Parsing;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Web.Authentication;
 using Microsoft.AspNetCore.Builder;

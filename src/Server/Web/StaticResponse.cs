@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using System.IO.Hashing;
-using Clustermgr.Client;
+using Clustermgr.Parsing;
 using Microsoft.Net.Http.Headers;
 
 namespace ClustermgrExporter.Web;

@@ -7,6 +7,11 @@ public sealed class LayeringTests
 {
     private static readonly string[] Stages =
     [
+        "Clustermgr.Timing",
+        "Clustermgr.Formatting",
+        "Clustermgr.Parsing",
+        "Clustermgr.Configuration",
+        "Clustermgr.Client",
         "Clustermgr.Sources",
         "Clustermgr.Analysis.Members",
         "Clustermgr.Analysis.Hosts",
@@ -16,10 +21,11 @@ public sealed class LayeringTests
         "Clustermgr.Analysis.Conditions",
         "Clustermgr.Analysis.Incidents",
         "Clustermgr.Analysis.Paging",
+        "Clustermgr.Collection",
     ];
 
     [Fact]
-    public void AnalysisStagesDoNotDependOnLaterStages()
+    public void NoDirectoryDependsOnALaterOne()
     {
         using var module = ModuleDefinition.ReadModule(typeof(ClusterAnalysis).Assembly.Location);
         var uses = (
@@ -47,8 +53,8 @@ public sealed class LayeringTests
         type switch
         {
             { DeclaringType: { } outer } => GetStage(outer),
-            { Name: nameof(ClusterMemory) } => 1,
-            { Name: nameof(ClusterAnalysis) } => Stages.Length - 1,
+            { Name: nameof(ClusterMemory) } => Stages.IndexOf("Clustermgr.Analysis.Members"),
+            { Name: nameof(ClusterAnalysis) } => Stages.IndexOf("Clustermgr.Analysis.Paging"),
             _ when Array.FindIndex(Stages, type.Namespace.StartsWith) is >= 0 and var stage => stage,
             _ => null,
         };

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Access;
-
 namespace Clustermgr.Tests.Analysis;
 
 public sealed class MessageLossTests

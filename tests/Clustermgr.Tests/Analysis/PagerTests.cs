@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Sidecars;
 using static ClustermgrExporter.Tests.Support.Cluster;

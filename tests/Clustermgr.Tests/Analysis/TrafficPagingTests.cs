@@ -1,6 +1,4 @@
-using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
-using Clustermgr.Sources.Access;
 using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;

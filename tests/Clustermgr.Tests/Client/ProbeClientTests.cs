@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace Clustermgr.Tests.Client;
 
 public sealed class ProbeClientTests

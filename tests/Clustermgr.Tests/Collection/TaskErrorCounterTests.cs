@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Scheduler;
-
 namespace Clustermgr.Tests.Collection;
 
 public sealed class TaskErrorCounterTests

@@ -1,5 +1,3 @@
-using Clustermgr.Sources.Volumes;
-
 namespace Clustermgr.Tests.Parsing;
 
 /// <summary>The active volumes are parsed one by one. The result must be that of parsing the whole list.</summary>

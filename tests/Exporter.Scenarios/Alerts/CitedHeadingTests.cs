@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace ClustermgrExporter.Tests.Alerts;
 
 public sealed class CitedHeadingTests

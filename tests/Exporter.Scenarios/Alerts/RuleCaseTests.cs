@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace ClustermgrExporter.Scenarios.Alerts;
 
 /// <summary>Plays rule-cases.txt through the rules for Prometheus, and through those of the tickets.</summary>

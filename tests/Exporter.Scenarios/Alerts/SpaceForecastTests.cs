@@ -1,6 +1,3 @@
-using System.Globalization;
-using ClustermgrExporter.Alerting.Evaluation;
-
 namespace ClustermgrExporter.Scenarios.Alerts;
 
 /// <summary>Plays days and weeks of writes through the rules about space. Amounts are percent of the cluster, and times

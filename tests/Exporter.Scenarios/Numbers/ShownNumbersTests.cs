@@ -1,4 +1,3 @@
-using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Web.Html;

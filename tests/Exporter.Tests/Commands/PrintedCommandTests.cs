@@ -1,4 +1,3 @@
-using Clustermgr.Analysis.Conditions;
 using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Status.Documents;

@@ -1,5 +1,3 @@
-using Clustermgr.Analysis.Clients;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 public sealed class CachedReadsTests : SimulatedPolling

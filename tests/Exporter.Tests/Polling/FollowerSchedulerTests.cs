@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 /// <summary>On v3.6.0, the statistics of a scheduler that does not lead have only nulls.</summary>

@@ -1,6 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 /// <summary>Replays all processes of real clusters: first healthy, then without the leading scheduler.</summary>

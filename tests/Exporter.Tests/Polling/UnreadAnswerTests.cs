@@ -1,6 +1,3 @@
-using System.Net;
-using System.Text.RegularExpressions;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 /// <summary>Breaks each kind of answer of each role. No answer is not a good answer.</summary>

@@ -1,9 +1,3 @@
-using System.Text.RegularExpressions;
-using Clustermgr.Analysis.Conditions;
-using Clustermgr.Analysis.Volumes;
-using ClustermgrSimulator;
-using ClustermgrSimulator.Network;
-
 namespace ClustermgrExporter.Tests.Polling;
 
 /// <summary>The exporter gives the same results on every version of CubeFS.</summary>

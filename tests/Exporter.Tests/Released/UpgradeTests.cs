@@ -1,8 +1,5 @@
-using ClustermgrExporter.Alerting.Rules.Editing;
 using ClustermgrExporter.Commands.Setup;
-using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Tests.Commands.Setup;
-using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Tests.Released;
 

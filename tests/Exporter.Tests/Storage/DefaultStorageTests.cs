@@ -1,5 +1,4 @@
 using ClustermgrExporter.Hosting;
-using ClustermgrExporter.Storage;
 using Serilog.Core;
 
 namespace ClustermgrExporter.Tests.Storage;

@@ -1,6 +1,3 @@
-using ClustermgrExporter.Storage;
-using Microsoft.Extensions.Time.Testing;
-
 namespace ClustermgrExporter.Tests.Storage;
 
 public sealed class HungStorageTests

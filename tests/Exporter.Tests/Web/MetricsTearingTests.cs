@@ -80,7 +80,7 @@ public sealed class MetricsTearingTests
     private static ClusterStatus Page(string cluster, ulong stamp)
     {
         var stat = Samples.Stat(1, term: stamp);
-        var polls = EndpointTally.Zero with { Polls = [.. Enumerable.Repeat((long)stamp, LabelNames.Outcomes.Length)] };
+        var polls = EndpointTally.Zero with { Polls = [.. Enumerable.Repeat((long)stamp, PollLabels.Outcomes.Length)] };
         var member = Samples.Member("a:1") with
         {
             Outcome = Outcome.Ok,

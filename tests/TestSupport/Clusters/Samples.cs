@@ -188,7 +188,7 @@ internal static class Samples
         {
             Name = name,
             Address = name,
-            Tallies = [.. LabelNames.MemberEndpoints.Select(_ => EndpointTally.Zero)],
+            Tallies = [.. PollLabels.MemberEndpoints.Select(_ => EndpointTally.Zero)],
         };
 
     public static StatReading Stat(ulong nodeId, ulong term = 1) =>
@@ -301,7 +301,7 @@ internal static class Samples
 
     private static EndpointTally Tally(int milliseconds, long ok) =>
         new(
-            [ok, .. Enumerable.Range(1, LabelNames.Outcomes.Length - 1).Select(i => 0L)],
+            [ok, .. Enumerable.Range(1, PollLabels.Outcomes.Length - 1).Select(i => 0L)],
             TimeSpan.FromMilliseconds(milliseconds),
             Now.AddMilliseconds(-milliseconds)
         )

@@ -1,8 +1,3 @@
-using ClustermgrExporter.Alerting.Evaluation;
-using ClustermgrExporter.Alerting.Rules;
-using ClustermgrExporter.Alerting.Sending;
-using ClustermgrExporter.Configuration;
-
 namespace ClustermgrExporter.Tests.Support;
 
 /// <summary>The alerts that an exporter sends to Alertmanager itself during an incident.</summary>

@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Collections.Concurrent;
-
 namespace ClustermgrExporter.Tests.Support;
 
 public enum DnsFault

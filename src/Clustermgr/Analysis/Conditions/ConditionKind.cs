@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Role = Clustermgr.Analysis.Conditions.ConditionRole;
 
 namespace Clustermgr.Analysis.Conditions;

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Members;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 

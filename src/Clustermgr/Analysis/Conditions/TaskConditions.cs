@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;

@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Hosts;
 
@@ -20,7 +21,7 @@ internal static class UnreadConditions
             isKnown: true,
             from source in snapshot.Unread.Concat(FindUnprobed(analysis))
             where snapshot.At - source.Since >= LastsAfter
-            where hasQuorum || !LabelNames.MemberEndpoints.Any(endpoint => LabelNames.ToLabel(endpoint) == source.Group)
+            where hasQuorum || !PollLabels.MemberEndpoints.Any(endpoint => LabelNames.ToLabel(endpoint) == source.Group)
             group source by source.Group into sources
             select new Finding(
                 new(Task: sources.Key),

@@ -2,7 +2,6 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Volumes;
-using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Stat;
 

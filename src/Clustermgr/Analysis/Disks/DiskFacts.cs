@@ -1,4 +1,3 @@
-using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Services;

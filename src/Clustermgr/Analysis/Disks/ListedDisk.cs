@@ -1,4 +1,4 @@
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Disks;

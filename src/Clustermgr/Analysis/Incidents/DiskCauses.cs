@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Switches;

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Sidecars;
 

@@ -2,6 +2,7 @@ using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Sidecars;
 

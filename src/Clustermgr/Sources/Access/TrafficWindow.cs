@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Clustermgr.Sources.Access;
 
 /// <summary>The requests between two reads of the counters.</summary>

@@ -1,4 +1,4 @@
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Sources.Disks;
 

@@ -1,5 +1,5 @@
-using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Sources.Sidecars;
 

@@ -9,5 +9,5 @@ public sealed record EndpointTally(ImmutableArray<long> Polls, TimeSpan? Took, D
 
     public DateTimeOffset? At { get; init; }
 
-    public static readonly EndpointTally Zero = new([.. new long[LabelNames.Outcomes.Length]], null, null);
+    public static readonly EndpointTally Zero = new([.. new long[PollLabels.Outcomes.Length]], null, null);
 }

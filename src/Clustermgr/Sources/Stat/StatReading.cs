@@ -1,4 +1,5 @@
 using Clustermgr.Configuration;
+using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Stat;
 

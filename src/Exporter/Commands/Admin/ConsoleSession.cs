@@ -1,6 +1,7 @@
 using Clustermgr.Admin;
 using Clustermgr.Client;
 using Clustermgr.Collection;
+using Clustermgr.Configuration;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Hosting;
 using ClustermgrExporter.Terminal;

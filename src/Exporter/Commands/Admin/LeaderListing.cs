@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
 using Clustermgr.Sources.Stat;

@@ -1,8 +1,7 @@
-using System.Text.Json.Serialization;
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Members;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Reports;

@@ -1,6 +1,5 @@
 using Clustermgr.Admin;
 using Clustermgr.Analysis;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Status.Reports;

@@ -1,6 +1,6 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Volumes;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 
 namespace ClustermgrExporter.Commands.Disks;

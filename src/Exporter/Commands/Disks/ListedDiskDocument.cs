@@ -1,5 +1,5 @@
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Formatting;
 

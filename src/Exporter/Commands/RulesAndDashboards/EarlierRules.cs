@@ -1,7 +1,6 @@
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Commands.Setup;
-using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 

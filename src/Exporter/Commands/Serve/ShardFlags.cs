@@ -1,4 +1,4 @@
-using Clustermgr.Client;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Polling;

@@ -1,5 +1,5 @@
-using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Alerting.Sending;
 using ClustermgrExporter.Configuration;

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Admin;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Commands.Setup;

@@ -1,5 +1,4 @@
 using Clustermgr.Admin;
-using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Configuration;

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Alerting.Rules.Editing;
-using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Setup;

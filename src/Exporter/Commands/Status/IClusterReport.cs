@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Clustermgr.Analysis.Volumes;
 using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Status.Verdicts;
@@ -22,6 +23,12 @@ internal interface IClusterReport
     /// evaluate.</summary>
     bool HasHistory { get; }
 
+    /// <summary>The alerts from a running exporter; null if none was queried.</summary>
+    ExporterAlerts? Alerts { get; }
+
+    /// <summary>Sentences about data that could not be read, with remediation.</summary>
+    ImmutableArray<string> Notes => [];
+
     /// <summary>Why the queried exporter provided no alerts; null if it did, or if none was queried.</summary>
     string? Gap => null;
 
@@ -38,5 +45,6 @@ internal interface IClusterReport
     /// <param name="watched">True with --watch, where repeated polls reveal when each alert began.</param>
     ReportDocument CreateDocument(bool watched);
 
-    object CreateJson(ExitRule exit);
+    /// <summary>Returns the cluster in the format of the HTTP API, without its history.</summary>
+    JsonObject CreateDetail();
 }

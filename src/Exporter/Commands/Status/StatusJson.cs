@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Clustermgr.Analysis.Volumes;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
@@ -16,9 +17,32 @@ internal static class StatusJson
             Version,
             JsonText.FormatTime(clusters.Max(report => (DateTimeOffset?)report.At)),
             exit.GetCode(clusters),
-            [.. clusters.Select(report => report.CreateJson(exit))]
+            [.. clusters.Select(report => CreateCluster(report, exit))]
         );
         return CommandJson.Format(document, indented);
+    }
+
+    private static JsonObject CreateCluster(IClusterReport report, ExitRule exit)
+    {
+        var (cluster, json) = (report.CreateDetail(), CommandJsonContext.Default);
+        foreach (var finding in cluster["findings"]!.AsArray())
+        {
+            var anchor = ((string)finding!["runbook"]!).Split('#')[^1];
+            finding["runbook"] = (report.Alerts?.Runbooks ?? "clustermgr-exporter runbook ") + anchor;
+        }
+        if (report.IsPageFiring is true && (string?)cluster["verdict"] == "healthy")
+        {
+            cluster["verdict"] = "findings";
+        }
+        cluster["exitCode"] = exit.GetCode(report);
+        cluster["notes"] = new JsonArray([.. report.Notes.Select(note => JsonValue.Create(note))]);
+        cluster["without"] = report.Impact is { } impact
+            ? JsonSerializer.SerializeToNode(new(impact), json.WithoutDocument)
+            : null;
+        cluster["alerts"] = report.HasHistory
+            ? JsonSerializer.SerializeToNode([.. report.Alerts!.List.Of(report.Cluster)], json.AlertDocumentArray)
+            : null;
+        return cluster;
     }
 }
 

@@ -1,16 +1,17 @@
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Reports;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 
 /// <summary>The result of a one-off check of a cluster's members.</summary>
-/// <param name="Notes">Sentences about data that could not be read, with remediation.</param>
 [JsonConverter(typeof(NeverSerialized))]
 internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string> Notes) : IClusterReport
 {
@@ -27,7 +28,6 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     /// <summary>Why the check gives no all-clear, such as reads that missed their deadline; null if it may.</summary>
     public string? Doubt { get; private init; }
 
-    /// <summary>The alerts from a running exporter; null if none was queried.</summary>
     public ExporterAlerts? Alerts { get; init; }
 
     public VerdictKind Kind => Verdict.Kind;
@@ -159,5 +159,16 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             watched && !HasHistory // otherwise the exporter's alerts carry the start times
         );
 
-    public object CreateJson(ExitRule exit) => new StatusCluster(this, exit);
+    /// <summary>Leaves out the firing times of pending alerts, which a single poll cannot predict.</summary>
+    public JsonObject CreateDetail()
+    {
+        var alerts = Status.Evaluated is { } all
+            ? all with
+            {
+                Alerts = [.. all.Alerts.Select(alert => alert with { FiresAt = null })],
+            }
+            : null;
+        var detail = new ClusterDetail(Status with { Evaluated = alerts }, "#");
+        return JsonSerializer.SerializeToNode(detail, CommandJsonContext.Default.ClusterDetail)!.AsObject();
+    }
 }

@@ -28,29 +28,19 @@ internal sealed class WatchedCluster(ApiClusterResponse page, ReportDocument doc
 
     public bool? IsPageFiring => alerts.IsPageFiring(Cluster);
 
+    public ExporterAlerts Alerts => alerts;
+
     public bool HasHistory => true;
 
     public int Urgency => Counts.GetUrgency(Kind, WorstImpact);
 
     public ReportDocument CreateDocument(bool watched) => document;
 
-    public object CreateJson(ExitRule exit)
+    public JsonObject CreateDetail()
     {
         var cluster = page.Cluster.DeepClone().AsObject();
         cluster.Remove("history");
         cluster.Remove("events");
-        foreach (var finding in cluster["findings"]!.AsArray())
-        {
-            var anchor = ((string)finding!["runbook"]!).Split('#')[^1];
-            finding["runbook"] = (alerts.Runbooks ?? "clustermgr-exporter runbook ") + anchor;
-        }
-        cluster["exitCode"] = exit.GetCode(this);
-        cluster["notes"] = new JsonArray();
-        cluster["without"] = null;
-        cluster["alerts"] = JsonSerializer.SerializeToNode(
-            [.. alerts.List.Of(Cluster)],
-            CommandJsonContext.Default.AlertDocumentArray
-        );
         return cluster;
     }
 

@@ -1,6 +1,4 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Paging;
-using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Metrics;
 using ClustermgrExporter.Metrics.Telemetry;

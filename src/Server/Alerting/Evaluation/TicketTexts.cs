@@ -1,4 +1,3 @@
-using System.Net;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;

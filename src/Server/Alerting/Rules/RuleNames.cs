@@ -1,5 +1,5 @@
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using ClustermgrExporter.RuleEngine;
 
 namespace ClustermgrExporter.Alerting.Rules;

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
 using ClustermgrExporter.Alerting.Rules.Editing;
 using ClustermgrExporter.Configuration;

@@ -1,5 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Collection;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Metrics.Telemetry;
 

@@ -1,4 +1,5 @@
 using Clustermgr.Client;
+using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Alerting.Sending;
 

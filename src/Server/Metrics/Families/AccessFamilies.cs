@@ -1,6 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 

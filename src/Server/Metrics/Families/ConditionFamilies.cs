@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Status.Documents;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 

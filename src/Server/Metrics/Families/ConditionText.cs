@@ -1,4 +1,3 @@
-using System.Globalization;
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;

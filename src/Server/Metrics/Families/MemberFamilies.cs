@@ -1,5 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Client;
+using Clustermgr.Formatting;
+using Clustermgr.Parsing;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
@@ -140,7 +142,7 @@ internal static class MemberFamilies
             "clustermgr_answer_cuts",
             "endpoint",
             "Number of list entries and strings that the exporter truncated in clustermgr's latest responses.",
-            $"The limits are {Thresholds.MaxTextBytes} bytes for each string, {Thresholds.MaxIdcs} IDCs, "
+            $"The limits are {MemberText.MaxBytes} bytes for each string, {Thresholds.MaxIdcs} IDCs, "
                 + $"{Thresholds.MaxServices} services, and {Thresholds.MaxDiskRows} disks that are broken, in repair, "
                 + "repaired or dropped. Disks beyond the limit raise no DiskNotReplaced ticket.",
             GetCuts,
@@ -164,7 +166,7 @@ internal static class MemberFamilies
     {
         foreach (var member in analysis.Snapshot.Members)
         {
-            foreach (var endpoint in LabelNames.MemberEndpoints)
+            foreach (var endpoint in PollLabels.MemberEndpoints)
             {
                 var tally = member.Tallies[(int)endpoint];
                 // Endpoints other than /stat are read from one member only, so skip those that were never requested.
@@ -172,7 +174,7 @@ internal static class MemberFamilies
                 {
                     continue;
                 }
-                foreach (var outcome in LabelNames.Outcomes)
+                foreach (var outcome in PollLabels.Outcomes)
                 {
                     var polls = tally.Polls[(int)outcome];
                     if (polls > 0 || endpoint == Endpoint.Stat || outcome == Outcome.Ok)
@@ -186,7 +188,7 @@ internal static class MemberFamilies
 
     private static void WriteOutcomes(LineWriter lines, ClusterAnalysis analysis)
     {
-        foreach (var endpoint in LabelNames.MemberEndpoints)
+        foreach (var endpoint in PollLabels.MemberEndpoints)
         {
             MemberRecord? latest = null;
             foreach (var member in analysis.Snapshot.Members)
@@ -217,6 +219,6 @@ internal static class MemberFamilies
         ClusterAnalysis analysis
     ) =>
         from member in analysis.Snapshot.Members
-        from endpoint in LabelNames.MemberEndpoints
+        from endpoint in PollLabels.MemberEndpoints
         select (member.Name, LabelNames.ToLabel(endpoint), member.Tallies[(int)endpoint]);
 }

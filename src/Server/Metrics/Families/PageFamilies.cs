@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Verdicts;

@@ -1,6 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Members;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 

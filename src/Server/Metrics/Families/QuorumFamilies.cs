@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;

@@ -1,5 +1,5 @@
 using Clustermgr.Analysis;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;

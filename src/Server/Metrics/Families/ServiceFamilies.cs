@@ -1,6 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 

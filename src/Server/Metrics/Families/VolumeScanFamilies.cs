@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 

@@ -1,6 +1,6 @@
-using Clustermgr.Client;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Prometheus;
 using PrometheusGauge = Prometheus.Gauge;
 

@@ -4,8 +4,8 @@ using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Client;
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
@@ -19,7 +19,7 @@ internal class ClusterSummary(ClusterStatus status, int maxFindings, string runb
 {
     protected ClusterAnalysis Analysis => status.Analysis;
 
-    protected virtual VerdictKind Judge() =>
+    private VerdictKind Judge() =>
         status.Verdict.Kind is var kind and not VerdictKind.Healthy ? kind
         : status.Alerts.IsEmpty ? VerdictKind.Healthy
         : VerdictKind.Findings;

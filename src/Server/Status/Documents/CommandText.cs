@@ -1,8 +1,6 @@
-using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Services;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Status.Documents;

@@ -1,5 +1,5 @@
 using Clustermgr.Analysis;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Formatting;

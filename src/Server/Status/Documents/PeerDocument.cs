@@ -1,5 +1,5 @@
 using Clustermgr.Analysis.Members;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Status.Documents;

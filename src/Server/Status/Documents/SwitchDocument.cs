@@ -1,4 +1,4 @@
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Formatting;

@@ -1,6 +1,5 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;

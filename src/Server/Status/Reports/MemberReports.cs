@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Services;

@@ -1,6 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Client;
+using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Status.Verdicts;
 

@@ -5,7 +5,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Status.Verdicts;
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Volumes;
 using ClustermgrExporter.Web.Html;

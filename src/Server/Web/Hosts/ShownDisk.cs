@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Disks;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 

@@ -1,7 +1,6 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Volumes;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Services;

@@ -1,4 +1,3 @@
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using ClustermgrExporter.Formatting;

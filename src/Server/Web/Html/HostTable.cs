@@ -1,6 +1,5 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Client;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Formatting;

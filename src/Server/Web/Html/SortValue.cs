@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace ClustermgrExporter.Web.Html;
 
 internal readonly partial record struct SortValue(double Number, string Text)

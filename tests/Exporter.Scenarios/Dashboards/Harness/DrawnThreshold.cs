@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Scenarios.Dashboards;
 
 /// <summary>A colour threshold in a panel, and the alert rule that it mirrors.</summary>

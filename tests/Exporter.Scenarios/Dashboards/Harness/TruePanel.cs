@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using ClustermgrSimulator.Raft;
 using ClustermgrSimulator.Storage;
 

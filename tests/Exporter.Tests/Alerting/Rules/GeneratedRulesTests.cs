@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Tests.Alerting.Rules;
 
 /// <summary>If this test fails, edit the file in alerts/source, and run tests/regenerate.sh.</summary>

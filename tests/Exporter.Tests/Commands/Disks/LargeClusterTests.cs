@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using SimulatedDiskStatus = ClustermgrSimulator.Storage.SimulatedDiskStatus;
 
 namespace ClustermgrExporter.Tests.Commands.Disks;

@@ -1,14 +1,7 @@
-namespace Clustermgr.Client;
+namespace Clustermgr.Formatting;
 
 public static class LabelNames
 {
-    public static readonly Outcome[] Outcomes = Enum.GetValues<Outcome>();
-
-    public static readonly Endpoint[] MemberEndpoints =
-    [
-        .. Enum.GetValues<Endpoint>().Where(endpoint => endpoint != Endpoint.Scheduler),
-    ];
-
     public static string ToLabel<T>(T value)
         where T : struct, Enum => Names<T>.ByValue[value];
 

@@ -1,4 +1,4 @@
-namespace Clustermgr.Client;
+namespace Clustermgr.Parsing;
 
 /// <summary>The memory of this process. Other processes choose the size of their responses and the number of their
 /// requests, so that work gets a share of the heap, and may fail alone.</summary>

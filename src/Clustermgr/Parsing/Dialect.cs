@@ -1,4 +1,4 @@
-namespace Clustermgr.Sources.Stat;
+namespace Clustermgr.Parsing;
 
 /// <summary>How /stat spells its fields. The spelling says nothing about which fields it has.</summary>
 public enum Dialect

@@ -1,4 +1,4 @@
-namespace Clustermgr.Sources.Stat;
+namespace Clustermgr.Parsing;
 
 public enum SchemaFindingKind
 {

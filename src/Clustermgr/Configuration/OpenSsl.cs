@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Clustermgr.Client;
+namespace Clustermgr.Configuration;
 
 /// <summary>Detects a missing or outdated OpenSSL. Without a usable one, .NET aborts the process at the first use of
 /// TLS, hashes or secure random numbers.</summary>

@@ -1,4 +1,4 @@
-namespace Clustermgr.Client;
+namespace Clustermgr.Configuration;
 
 public sealed record HttpProxy(Uri Url, Login? Login = null)
 {

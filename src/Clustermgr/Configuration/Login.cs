@@ -1,7 +1,6 @@
 using System.Net.Http.Headers;
-using Clustermgr.Configuration;
 
-namespace Clustermgr.Client;
+namespace Clustermgr.Configuration;
 
 /// <summary>Basic authentication, or a bearer token if <paramref name="User"/> is null.</summary>
 public sealed record Login(string? User, Secret Secret)
