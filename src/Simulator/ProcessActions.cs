@@ -48,145 +48,157 @@ public static class ProcessActions
 
     private const int RefusedIds = 100_000;
 
-    public static void SetFirewall(this SimulatedCluster cluster, Firewall firewall) =>
-        cluster.Update(() =>
-        {
-            cluster.State.Firewall = firewall;
-            cluster.NotifyServices();
-        });
-
-    public static int SetProcessFault(
-        this SimulatedCluster cluster,
-        Predicate<SimulatedService> which,
-        ProcessFault fault
-    )
+    extension(SimulatedCluster cluster)
     {
-        var matching = cluster.Update(() => cluster.State.Services.FindAll(which));
-        foreach (var service in matching)
-        {
-            // A stopped process cannot become hung.
-            var isHung = fault == ProcessFault.Hung && (service.Online || service.Fault == ProcessFault.Hung);
-            SetFault(cluster, service, ProcessFault.None);
-            if (isHung || service.Fault == ProcessFault.Hung)
+        public void SetFirewall(Firewall firewall) =>
+            cluster.Update(() =>
             {
-                cluster.SetOnline(other => IsSame(other, service), online: !isHung);
+                cluster.State.Firewall = firewall;
+                cluster.NotifyServices();
+            });
+
+        public int SetProcessFault(Predicate<SimulatedService> which, ProcessFault fault)
+        {
+            var matching = cluster.Update(() => cluster.State.Services.FindAll(which));
+            foreach (var service in matching)
+            {
+                // A stopped process cannot become hung.
+                var isHung = fault == ProcessFault.Hung && (service.Online || service.Fault == ProcessFault.Hung);
+                SetFault(cluster, service, ProcessFault.None);
+                if (isHung || service.Fault == ProcessFault.Hung)
+                {
+                    cluster.SetOnline(other => IsSame(other, service), online: !isHung);
+                }
+                SetFault(cluster, service, fault == ProcessFault.Hung && !isHung ? ProcessFault.None : fault);
             }
-            SetFault(cluster, service, fault == ProcessFault.Hung && !isHung ? ProcessFault.None : fault);
+            return matching.Count;
         }
-        return matching.Count;
-    }
 
-    /// <summary>Restarts a blobnode at another address, as enable_node_ip_change allows. The old address stays
-    /// registered, and stays in the units of volumes.</summary>
-    public static void MoveBlobnode(this SimulatedCluster cluster, string url, string newUrl)
-    {
-        cluster.KillBlobnode(url);
-        cluster.Update(() =>
+        /// <summary>Restarts a blobnode at another address, as enable_node_ip_change allows. The old address stays
+        /// registered, and stays in the units of volumes.</summary>
+        public void MoveBlobnode(string url, string newUrl)
         {
-            var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
-            (host.FormerUrl, host.Url) = (url, newUrl);
-            host.SetSending(true, cluster.State.Now);
-            cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
-        });
-    }
-
-    /// <summary>Restarts a blobnode at another address, of which clustermgr's list of disks does not learn. Its
-    /// heartbeats carry ids, so they still arrive.</summary>
-    public static void MoveBlobnodeUnnoticed(this SimulatedCluster cluster, string url, string newUrl)
-    {
-        cluster.KillBlobnode(url);
-        cluster.Update(() =>
-        {
-            var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
-            (host.ServesAt, host.IsBlocked) = (newUrl, true);
-            host.SetSending(true, cluster.State.Now);
-            cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
-        });
-    }
-
-    /// <summary>Whether packets from the exporter to the service are dropped.</summary>
-    internal static bool Drops(this SimulationState state, SimulatedService service) =>
-        service.Fault == ProcessFault.Blocked
-        || (state.Firewall == Firewall.Drop && service.Name != SimulatedAccess.Service);
-
-    internal static bool Refuses(this SimulationState state, SimulatedService service) =>
-        service is { Online: false, Fault: not ProcessFault.Hung } or { Fault: ProcessFault.Starting }
-        || (state.Firewall == Firewall.Reject && service.Name != SimulatedAccess.Service);
-
-    /// <summary>Builds a blobnode's response to GET /stat, which lists the disks that it has loaded.</summary>
-    internal static SimulatedAnswer ListLoadedDisks(this SimulationState state, SimulatedService blobnode)
-    {
-        var disks = state
-            .GetMountedDisks(blobnode)
-            .Where(disk => disk.Status != SimulatedDiskStatus.Repaired)
-            .Select(disk => new JsonObject
+            cluster.KillBlobnode(url);
+            cluster.Update(() =>
             {
-                ["cluster_id"] = state.Options.ClusterId,
-                ["host"] = blobnode.Host,
-                ["path"] = disk.Path,
-                ["status"] = (int)(
-                    disk is { Device.Fault: DiskFault.Failing, IsHeldBack: false }
-                        ? SimulatedDiskStatus.Broken
-                        : disk.Status
-                ),
-                ["disk_id"] = disk.Id,
+                var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
+                (host.FormerUrl, host.Url) = (url, newUrl);
+                host.SetSending(true, cluster.State.Now);
+                cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
             });
-        var refused = state
-            .Inventory.Disks.Where(disk => disk.Host.Url == blobnode.Host && disk.Host.EmptyMount == disk)
-            .Select(disk => new JsonObject
+        }
+
+        /// <summary>Restarts a blobnode at another address, of which clustermgr's list of disks does not learn. Its
+        /// heartbeats carry ids, so they still arrive.</summary>
+        public void MoveBlobnodeUnnoticed(string url, string newUrl)
+        {
+            cluster.KillBlobnode(url);
+            cluster.Update(() =>
             {
-                ["host"] = blobnode.Host,
-                ["path"] = disk.Path,
-                ["status"] = (int)SimulatedDiskStatus.Normal,
-                ["disk_id"] = RefusedIds + disk.Id,
+                var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
+                (host.ServesAt, host.IsBlocked) = (newUrl, true);
+                host.SetSending(true, cluster.State.Now);
+                cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
             });
-        return SimulatedAnswer.Json(new JsonArray([.. disks, .. refused]));
+        }
     }
 
-    private static IEnumerable<Disk> GetMountedDisks(this SimulationState state, SimulatedService blobnode) =>
-        state.Inventory.Disks.Where(disk =>
-            (disk.Host.ServesAt ?? disk.Host.Url) == blobnode.Host && disk.UnmountedAt is null
-        );
-
-    /// <summary>Builds a blobnode's response to GET /metrics. A repaired disk keeps its series.</summary>
-    internal static SimulatedAnswer ListMetrics(this SimulationState state, SimulatedService blobnode)
+    extension(SimulationState state)
     {
-        var text = new StringBuilder(state.Access.Traffic.ListShardMetrics(blobnode, state.GetMountedDisks(blobnode)));
-        foreach (var disk in state.Options.Has(Difference.DiskMetrics) ? state.GetMountedDisks(blobnode) : [])
+        /// <summary>Whether packets from the exporter to the service are dropped.</summary>
+        internal bool Drops(SimulatedService service) =>
+            service.Fault == ProcessFault.Blocked
+            || (state.Firewall == Firewall.Drop && service.Name != SimulatedAccess.Service);
+
+        internal bool Refuses(SimulatedService service) =>
+            service is { Online: false, Fault: not ProcessFault.Hung } or { Fault: ProcessFault.Starting }
+            || (state.Firewall == Firewall.Reject && service.Name != SimulatedAccess.Service);
+
+        /// <summary>Builds a blobnode's response to GET /stat, which lists the disks that it has loaded.</summary>
+        internal SimulatedAnswer ListLoadedDisks(SimulatedService blobnode)
         {
-            var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";
-            disk.Device.WriteMetrics(text, labels, blobnode.Host, state.Now);
-            var volumes = state.Volumes.All.Where(volume => volume.Units.Contains(disk)).Select(volume => volume.Id);
-            disk.Device.Inspection.WriteMetrics(text, labels, state.Options, volumes);
+            var disks = state
+                .GetMountedDisks(blobnode)
+                .Where(disk => disk.Status != SimulatedDiskStatus.Repaired)
+                .Select(disk => new JsonObject
+                {
+                    ["cluster_id"] = state.Options.ClusterId,
+                    ["host"] = blobnode.Host,
+                    ["path"] = disk.Path,
+                    ["status"] = (int)(
+                        disk is { Device.Fault: DiskFault.Failing, IsHeldBack: false }
+                            ? SimulatedDiskStatus.Broken
+                            : disk.Status
+                    ),
+                    ["disk_id"] = disk.Id,
+                });
+            var refused = state
+                .Inventory.Disks.Where(disk => disk.Host.Url == blobnode.Host && disk.Host.EmptyMount == disk)
+                .Select(disk => new JsonObject
+                {
+                    ["host"] = blobnode.Host,
+                    ["path"] = disk.Path,
+                    ["status"] = (int)SimulatedDiskStatus.Normal,
+                    ["disk_id"] = RefusedIds + disk.Id,
+                });
+            return SimulatedAnswer.Json(new JsonArray([.. disks, .. refused]));
         }
 
-        var startedAt = blobnode.StartedAt?.ToUnixTimeSeconds() ?? 0;
-        text.Append(CultureInfo.InvariantCulture, $"process_start_time_seconds {startedAt}\n");
-        if (state.Options.Has(Difference.HeldBackDisks))
+        private IEnumerable<Disk> GetMountedDisks(SimulatedService blobnode) =>
+            state.Inventory.Disks.Where(disk =>
+                (disk.Host.ServesAt ?? disk.Host.Url) == blobnode.Host && disk.UnmountedAt is null
+            );
+
+        /// <summary>Builds a blobnode's response to GET /metrics. A repaired disk keeps its series.</summary>
+        internal SimulatedAnswer ListMetrics(SimulatedService blobnode)
         {
-            var held = state.GetMountedDisks(blobnode).Count(disk => disk.IsHeldBack);
-            var labels = $"cluster_id=\"{state.Options.ClusterId}\",host=\"{blobnode.Host}\"";
-            text.Append(CultureInfo.InvariantCulture, $"blobstore_blobnode_pending_broken_disk{{{labels}}} {held}\n");
+            var text = new StringBuilder(
+                state.Access.Traffic.ListShardMetrics(blobnode, state.GetMountedDisks(blobnode))
+            );
+            foreach (var disk in state.Options.Has(Difference.DiskMetrics) ? state.GetMountedDisks(blobnode) : [])
+            {
+                var labels = $"cluster_id=\"{state.Options.ClusterId}\",disk_id=\"{disk.Id}\"";
+                disk.Device.WriteMetrics(text, labels, blobnode.Host, state.Now);
+                var volumes = state
+                    .Volumes.All.Where(volume => volume.Units.Contains(disk))
+                    .Select(volume => volume.Id);
+                disk.Device.Inspection.WriteMetrics(text, labels, state.Options, volumes);
+            }
+
+            var startedAt = blobnode.StartedAt?.ToUnixTimeSeconds() ?? 0;
+            text.Append(CultureInfo.InvariantCulture, $"process_start_time_seconds {startedAt}\n");
+            if (state.Options.Has(Difference.HeldBackDisks))
+            {
+                var held = state.GetMountedDisks(blobnode).Count(disk => disk.IsHeldBack);
+                var labels = $"cluster_id=\"{state.Options.ClusterId}\",host=\"{blobnode.Host}\"";
+                text.Append(
+                    CultureInfo.InvariantCulture,
+                    $"blobstore_blobnode_pending_broken_disk{{{labels}}} {held}\n"
+                );
+            }
+            return new(200, "text/plain", Encoding.UTF8.GetBytes(text.ToString()));
         }
-        return new(200, "text/plain", Encoding.UTF8.GetBytes(text.ToString()));
-    }
 
-    /// <summary>Builds the response of a blobnode of master to GET /inspect/stat.</summary>
-    internal static SimulatedAnswer ListInspections(this SimulationState state, SimulatedService blobnode)
-    {
-        var progress = state
-            .GetMountedDisks(blobnode)
-            .Select(disk => KeyValuePair.Create($"{disk.Id}", (JsonNode?)disk.Device.Inspection.ProgressPercent));
-        return SimulatedAnswer.Json(new JsonObject { ["open"] = true, ["progress"] = new JsonObject(progress) });
-    }
+        /// <summary>Builds the response of a blobnode of master to GET /inspect/stat.</summary>
+        internal SimulatedAnswer ListInspections(SimulatedService blobnode)
+        {
+            var progress = state
+                .GetMountedDisks(blobnode)
+                .Select(disk => KeyValuePair.Create($"{disk.Id}", (JsonNode?)disk.Device.Inspection.ProgressPercent));
+            return SimulatedAnswer.Json(new JsonObject { ["open"] = true, ["progress"] = new JsonObject(progress) });
+        }
 
-    /// <summary>Builds the response to GET /inspect/stat/diskid/N.</summary>
-    internal static SimulatedAnswer CountBadShards(this SimulationState state, SimulatedService blobnode, string id) =>
-        state.GetMountedDisks(blobnode).FirstOrDefault(disk => $"{disk.Id}" == id) is { } found
-            ? SimulatedAnswer.Json(
-                new JsonObject { [id] = new JsonObject { ["bad_shards"] = found.Device.Inspection.Damaged } }
-            )
-            : SimulatedAnswer.Error(611, "no such disk");
+        /// <summary>Builds the response to GET /inspect/stat/diskid/N.</summary>
+        internal SimulatedAnswer CountBadShards(SimulatedService blobnode, string id) =>
+            state.GetMountedDisks(blobnode).FirstOrDefault(disk => $"{disk.Id}" == id) is { } found
+                ? SimulatedAnswer.Json(
+                    new JsonObject { [id] = new JsonObject { ["bad_shards"] = found.Device.Inspection.Damaged } }
+                )
+                : SimulatedAnswer.Error(611, "no such disk");
+
+        internal Blobnode? FindBlobnode(SimulatedService service) =>
+            service.Name == BlobnodeService ? state.Inventory.Blobnodes.Find(host => host.Url == service.Host) : null;
+    }
 
     private static bool IsSame(SimulatedService service, SimulatedService other) =>
         (service.Name, service.Host) == (other.Name, other.Host);
@@ -203,7 +215,4 @@ public static class ProcessActions
             }
             cluster.NotifyServices();
         });
-
-    internal static Blobnode? FindBlobnode(this SimulationState state, SimulatedService service) =>
-        service.Name == BlobnodeService ? state.Inventory.Blobnodes.Find(host => host.Url == service.Host) : null;
 }

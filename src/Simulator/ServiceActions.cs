@@ -13,94 +13,98 @@ public static class ServiceActions
 
     internal static ulong GetId(int index) => FirstService + (ulong)index;
 
-    internal static SimulatedService GetService(this SimulationState state, ulong id) =>
-        state.Services[(int)(id - FirstService)];
-
-    public static void SetAccessTrait(this SimulatedCluster cluster, AccessTraits trait, bool isOn) =>
-        cluster.Update(() =>
-        {
-            var others = cluster.State.Access.Traits & ~trait;
-            cluster.State.Access.Traits = isOn ? others | trait : others;
-        });
-
-    /// <summary>Sends the requests of clients that are due, and returns how many were sent and have failed so
-    /// far.</summary>
-    public static SentRequests SendClientRequests(this SimulatedCluster cluster) =>
-        cluster.Update(() =>
-        {
-            var access = cluster.State.Access;
-            cluster
-                .State.Services.FindAll(service => service.Name == SimulatedAccess.Service)
-                .ForEach(access.SendTraffic);
-            return access.Traffic.Total;
-        });
-
-    public static void SetLargeMode(this SimulatedCluster cluster, LargeMode mode) =>
-        cluster.Update(() =>
-        {
-            cluster.State.LargeMode = mode;
-            cluster.State.Volumes.SetLargeMode(mode);
-        });
-
-    /// <summary>Returns the URL of each service that handles HTTP requests, by service id.</summary>
-    public static IReadOnlyDictionary<ulong, Uri> GetServices(this SimulatedCluster cluster) =>
-        cluster.Update(() =>
-            cluster
-                .State.Services.Index()
-                .Where(service =>
-                    service.Item.Name
-                        is SimulatedScheduler.Service
-                            or SimulatedAccess.Proxy
-                            or SimulatedAccess.Service
-                            or ProcessActions.BlobnodeService
-                )
-                .ToDictionary(service => GetId(service.Index), service => new Uri(service.Item.Host))
-        );
-
-    public static IReadOnlyList<Uri> GetAccessServices(this SimulatedCluster cluster) =>
-        cluster.Update(() =>
-            cluster
-                .State.Services.Where(service => service.Name == SimulatedAccess.Service)
-                .Select(service => new Uri(service.Host))
-                .ToList()
-        );
-
-    /// <summary>Sets the address of a member or service to the real socket that serves it.</summary>
-    internal static void SetHost(this SimulatedCluster cluster, ulong id, string hostAndPort)
+    extension(SimulationState state)
     {
-        if (!IsService(id))
-        {
-            cluster.UpdateMember(id, member => member.HttpHost = hostAndPort);
-            return;
-        }
-        cluster.Update(() =>
-        {
-            var index = (int)(id - FirstService);
-            if (cluster.State.FindBlobnode(cluster.State.Services[index]) is { } blobnode)
-            {
-                blobnode.Url = $"http://{hostAndPort}";
-            }
-            cluster.State.Services[index] = cluster.State.Services[index] with { Host = $"http://{hostAndPort}" };
-        });
+        internal SimulatedService GetService(ulong id) => state.Services[(int)(id - FirstService)];
     }
 
-    internal static async Task<SimulatedAnswer> AnswerServiceAsync(
-        this SimulatedCluster cluster,
-        ulong id,
-        SimulatedRequest request,
-        CancellationToken ct
-    )
+    extension(SimulatedCluster cluster)
     {
-        if (cluster.Update(() => cluster.State.GetService(id)).Fault == ProcessFault.Slow)
+        public void SetAccessTrait(AccessTraits trait, bool isOn) =>
+            cluster.Update(() =>
+            {
+                var others = cluster.State.Access.Traits & ~trait;
+                cluster.State.Access.Traits = isOn ? others | trait : others;
+            });
+
+        /// <summary>Sends the requests of clients that are due, and returns how many were sent and have failed so
+        /// far.</summary>
+        public SentRequests SendClientRequests() =>
+            cluster.Update(() =>
+            {
+                var access = cluster.State.Access;
+                cluster
+                    .State.Services.FindAll(service => service.Name == SimulatedAccess.Service)
+                    .ForEach(access.SendTraffic);
+                return access.Traffic.Total;
+            });
+
+        public void SetLargeMode(LargeMode mode) =>
+            cluster.Update(() =>
+            {
+                cluster.State.LargeMode = mode;
+                cluster.State.Volumes.SetLargeMode(mode);
+            });
+
+        /// <summary>Returns the URL of each service that handles HTTP requests, by service id.</summary>
+        public IReadOnlyDictionary<ulong, Uri> GetServices() =>
+            cluster.Update(() =>
+                cluster
+                    .State.Services.Index()
+                    .Where(service =>
+                        service.Item.Name
+                            is SimulatedScheduler.Service
+                                or SimulatedAccess.Proxy
+                                or SimulatedAccess.Service
+                                or ProcessActions.BlobnodeService
+                    )
+                    .ToDictionary(service => GetId(service.Index), service => new Uri(service.Item.Host))
+            );
+
+        public IReadOnlyList<Uri> GetAccessServices() =>
+            cluster.Update(() =>
+                cluster
+                    .State.Services.Where(service => service.Name == SimulatedAccess.Service)
+                    .Select(service => new Uri(service.Host))
+                    .ToList()
+            );
+
+        /// <summary>Sets the address of a member or service to the real socket that serves it.</summary>
+        internal void SetHost(ulong id, string hostAndPort)
         {
-            await Task.Delay(SlowAnswer, cluster.Clock, ct);
+            if (!IsService(id))
+            {
+                cluster.UpdateMember(id, member => member.HttpHost = hostAndPort);
+                return;
+            }
+            cluster.Update(() =>
+            {
+                var index = (int)(id - FirstService);
+                if (cluster.State.FindBlobnode(cluster.State.Services[index]) is { } blobnode)
+                {
+                    blobnode.Url = $"http://{hostAndPort}";
+                }
+                cluster.State.Services[index] = cluster.State.Services[index] with { Host = $"http://{hostAndPort}" };
+            });
         }
-        var answer = cluster.Update(() => Answer(cluster.State, cluster.State.GetService(id), request));
-        if (answer is null)
+
+        internal async Task<SimulatedAnswer> AnswerServiceAsync(
+            ulong id,
+            SimulatedRequest request,
+            CancellationToken ct
+        )
         {
-            await Task.Delay(Timeout.InfiniteTimeSpan, ct);
+            if (cluster.Update(() => cluster.State.GetService(id)).Fault == ProcessFault.Slow)
+            {
+                await Task.Delay(SlowAnswer, cluster.Clock, ct);
+            }
+            var answer = cluster.Update(() => Answer(cluster.State, cluster.State.GetService(id), request));
+            if (answer is null)
+            {
+                await Task.Delay(Timeout.InfiniteTimeSpan, ct);
+            }
+            return answer!;
         }
-        return answer!;
     }
 
     /// <summary>Builds a service's response. Returns null if the service never responds.</summary>

@@ -7,6 +7,8 @@ public static class Sweep
 
     public static T Choose<T>(T usual, T all) => IsOn ? all : usual;
 
-    public static IEnumerable<T> SampleEvery<T>(this IEnumerable<T> cases, int step) =>
-        cases.Where((_, index) => IsOn || index % step == 0);
+    extension<T>(IEnumerable<T> cases)
+    {
+        public IEnumerable<T> SampleEvery(int step) => cases.Where((_, index) => IsOn || index % step == 0);
+    }
 }

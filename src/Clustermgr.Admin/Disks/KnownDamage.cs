@@ -5,24 +5,30 @@ namespace Clustermgr.Admin.Disks;
 
 public static class KnownDamage
 {
-    /// <summary>Adds the bad shards that a running exporter remembers, and their blobnode may not.</summary>
-    public static void AdoptDamage(this ClusterState state, ExporterKnowledge? exporter)
+    extension(ClusterState state)
     {
-        var damaged =
-            from host in state.Snapshot.HostChunks?.Hosts.Values ?? []
-            from disk in host.Listed
-            let known = exporter?.Disks?.GetValueOrDefault($"{disk.Id}")
-            where known?.BadShards > 0
-            let now = state.Snapshot.At
-            select (
-                host.Host,
-                Io: new DiskIo(disk.Id, now) { Damage = new(known.BadShards!.Value, known.DamagedVolumes ?? [], now) }
+        /// <summary>Adds the bad shards that a running exporter remembers, and their blobnode may not.</summary>
+        public void AdoptDamage(ExporterKnowledge? exporter)
+        {
+            var damaged =
+                from host in state.Snapshot.HostChunks?.Hosts.Values ?? []
+                from disk in host.Listed
+                let known = exporter?.Disks?.GetValueOrDefault($"{disk.Id}")
+                where known?.BadShards > 0
+                let now = state.Snapshot.At
+                select (
+                    host.Host,
+                    Io: new DiskIo(disk.Id, now)
+                    {
+                        Damage = new(known.BadShards!.Value, known.DamagedVolumes ?? [], now),
+                    }
+                );
+            state.Apply(before =>
+                before with
+                {
+                    DiskIo = damaged.Aggregate(before.DiskIo, (records, disk) => records.Adopt(disk.Host, disk.Io)),
+                }
             );
-        state.Apply(before =>
-            before with
-            {
-                DiskIo = damaged.Aggregate(before.DiskIo, (records, disk) => records.Adopt(disk.Host, disk.Io)),
-            }
-        );
+        }
     }
 }

@@ -18,31 +18,28 @@ public sealed record UnreadSource(string Group, string Request, string Reason, D
 
 public static class UnreadUpdates
 {
-    /// <param name="failure">Null if the request has succeeded.</param>
-    public static ClusterSnapshot NoteRead(
-        this ClusterSnapshot before,
-        string group,
-        string request,
-        string? failure,
-        DateTimeOffset at
-    )
+    extension(ClusterSnapshot before)
     {
-        var known = before.Unread.FirstOrDefault(source => source.Request == request);
-        if (known is null && failure is null)
+        /// <param name="failure">Null if the request has succeeded.</param>
+        public ClusterSnapshot NoteRead(string group, string request, string? failure, DateTimeOffset at)
         {
-            return before;
+            var known = before.Unread.FirstOrDefault(source => source.Request == request);
+            if (known is null && failure is null)
+            {
+                return before;
+            }
+            var others = before.Unread.RemoveAll(source => source.Request == request);
+            return before with
+            {
+                Unread = failure is null
+                    ? others
+                    :
+                    [
+                        .. others
+                            .Add(new(group, request, failure, known?.Since ?? at, at))
+                            .OrderBy(source => source.Request, StringComparer.Ordinal),
+                    ],
+            };
         }
-        var others = before.Unread.RemoveAll(source => source.Request == request);
-        return before with
-        {
-            Unread = failure is null
-                ? others
-                :
-                [
-                    .. others
-                        .Add(new(group, request, failure, known?.Since ?? at, at))
-                        .OrderBy(source => source.Request, StringComparer.Ordinal),
-                ],
-        };
     }
 }

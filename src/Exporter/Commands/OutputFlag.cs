@@ -9,5 +9,8 @@ internal static class OutputFlag
         return output;
     }
 
-    public static bool Json(this WordOption flag, FlagValues values) => values.Word(flag) == "json";
+    extension(WordOption flag)
+    {
+        public bool Json(FlagValues values) => values.Word(flag) == "json";
+    }
 }

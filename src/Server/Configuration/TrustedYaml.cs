@@ -16,17 +16,22 @@ internal static class TrustedYaml
             : root;
     }
 
-    public static YamlNode? Find(this YamlNode map, string key) =>
-        map.Entries.FirstOrDefault(entry => entry.Key.Text == key).Value;
+    extension(YamlNode map)
+    {
+        public YamlNode? Find(string key) => map.Entries.FirstOrDefault(entry => entry.Key.Text == key).Value;
 
-    public static YamlNode Get(this YamlNode map, string key) =>
-        map.Find(key) ?? throw new FormatException($"line {map.Line}: {key} is missing");
+        public YamlNode Get(string key) =>
+            map.Find(key) ?? throw new FormatException($"line {map.Line}: {key} is missing");
 
-    /// <summary>Returns the items of a list; none if the key is missing.</summary>
-    public static ImmutableArray<string> GetTexts(this YamlNode map, string key) =>
-        [.. (map.Find(key)?.Items ?? []).Select(item => item.Text)];
+        /// <summary>Returns the items of a list; none if the key is missing.</summary>
+        public ImmutableArray<string> GetTexts(string key) =>
+            [.. (map.Find(key)?.Items ?? []).Select(item => item.Text)];
+    }
 
-    public static TimeSpan ToDuration(this YamlNode text) =>
-        DurationText.ParseUnbounded(text.Text)
-        ?? throw new FormatException($"line {text.Line}: {text.Text} is not a duration");
+    extension(YamlNode text)
+    {
+        public TimeSpan ToDuration() =>
+            DurationText.ParseUnbounded(text.Text)
+            ?? throw new FormatException($"line {text.Line}: {text.Text} is not a duration");
+    }
 }

@@ -7,36 +7,34 @@ namespace ClustermgrExporter.Polling;
 /// <summary>Answers questions that span all clusters of a registry.</summary>
 internal static class FleetQueries
 {
-    /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>
-    public static ImmutableArray<ClusterEvent> Events(
-        this ClusterRegistry registry,
-        ClusterPoller? selected,
-        ulong after,
-        int limit
-    )
+    extension(ClusterRegistry registry)
     {
-        lock (registry.EventSequence.Gate)
+        /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>
+        public ImmutableArray<ClusterEvent> Events(ClusterPoller? selected, ulong after, int limit)
         {
-            return
-            [
-                .. (selected is null ? registry.Clusters : [selected])
-                    .SelectMany(poller => poller.Publication.History.Events(after))
-                    .OrderByDescending(entry => entry.Id)
-                    .Take(limit),
-            ];
+            lock (registry.EventSequence.Gate)
+            {
+                return
+                [
+                    .. (selected is null ? registry.Clusters : [selected])
+                        .SelectMany(poller => poller.Publication.History.Events(after))
+                        .OrderByDescending(entry => entry.Id)
+                        .Take(limit),
+                ];
+            }
         }
+
+        /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>
+        public IEnumerable<(string Problem, string Reason)> FindProblems() =>
+            registry
+                .Clusters.SelectMany(poller => poller.Publication.Snapshot.Hosts.Suspects)
+                .Where(host => host is { ExpiredSince: null, Probes.Verdict: ProbeOutcome.LocalFailure })
+                .Select(host => ("probes", $"Hosts cannot be probed: {host.Probes.LocalReason}"))
+                .Distinct();
+
+        /// <param name="listing">A hint on where to find all cluster names, shown if no name is similar.</param>
+        public string DescribeUnknown(string name, string listing) =>
+            $"no cluster {Quoted.From(name)} is configured"
+            + WordSuggestion.Hint(name, registry.Clusters.Select(poller => poller.Cluster.Name), listing);
     }
-
-    /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>
-    public static IEnumerable<(string Problem, string Reason)> FindProblems(this ClusterRegistry registry) =>
-        registry
-            .Clusters.SelectMany(poller => poller.Publication.Snapshot.Hosts.Suspects)
-            .Where(host => host is { ExpiredSince: null, Probes.Verdict: ProbeOutcome.LocalFailure })
-            .Select(host => ("probes", $"Hosts cannot be probed: {host.Probes.LocalReason}"))
-            .Distinct();
-
-    /// <param name="listing">A hint on where to find all cluster names, shown if no name is similar.</param>
-    public static string DescribeUnknown(this ClusterRegistry registry, string name, string listing) =>
-        $"no cluster {Quoted.From(name)} is configured"
-        + WordSuggestion.Hint(name, registry.Clusters.Select(poller => poller.Cluster.Name), listing);
 }

@@ -39,16 +39,18 @@ internal static class AlertFiles
         return (YamlMappingNode)stream.Documents.Single().RootNode;
     }
 
-    public static string Text(this YamlMappingNode node, string key) => ((YamlScalarNode)node.Children[key]).Value!;
+    extension(YamlMappingNode node)
+    {
+        public string Text(string key) => ((YamlScalarNode)node.Children[key]).Value!;
 
-    public static YamlMappingNode Map(this YamlMappingNode node, string key) => (YamlMappingNode)node.Children[key];
+        public YamlMappingNode Map(string key) => (YamlMappingNode)node.Children[key];
 
-    /// <summary>Returns the list under the key, or an empty list if the key is missing.</summary>
-    public static IEnumerable<YamlNode> List(this YamlMappingNode node, string key) =>
-        node.Children.TryGetValue(key, out var list) ? ((YamlSequenceNode)list).Children : [];
+        /// <summary>Returns the list under the key, or an empty list if the key is missing.</summary>
+        public IEnumerable<YamlNode> List(string key) =>
+            node.Children.TryGetValue(key, out var list) ? ((YamlSequenceNode)list).Children : [];
 
-    public static IEnumerable<string> Words(this YamlMappingNode node, string key) =>
-        node.List(key).Select(word => ((YamlScalarNode)word).Value!);
+        public IEnumerable<string> Words(string key) => node.List(key).Select(word => ((YamlScalarNode)word).Value!);
+    }
 
     private static IEnumerable<YamlMappingNode> ListAlerts(string text) =>
         from YamlMappingNode list in Parse(text).List("groups")

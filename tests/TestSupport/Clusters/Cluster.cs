@@ -24,34 +24,88 @@ internal static class Cluster
     public static ClusterSnapshot Healthy() =>
         Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1)).Says(2, Follower(3, 5, 1));
 
-    public static ClusterSnapshot Says(
-        this ClusterSnapshot snapshot,
-        int index,
-        StatReading reading,
-        double at = 0,
-        double took = 0.005
-    ) =>
-        snapshot.Apply(
-            index,
-            new Answer<StatReading>(Outcome.Ok, reading, "", Start.AddSeconds(at), TimeSpan.FromSeconds(took))
-        );
-
-    public static ClusterSnapshot Fails(
-        this ClusterSnapshot snapshot,
-        int index,
-        Outcome outcome,
-        double at = 0,
-        int times = 1
-    )
+    extension(ClusterSnapshot snapshot)
     {
-        for (var i = 0; i < times; i++)
-        {
-            snapshot = snapshot.Apply(
+        public ClusterSnapshot Says(int index, StatReading reading, double at = 0, double took = 0.005) =>
+            snapshot.Apply(
                 index,
-                new Answer<StatReading>(outcome, null, "as seen", Start.AddSeconds(at), TimeSpan.FromSeconds(3))
+                new Answer<StatReading>(Outcome.Ok, reading, "", Start.AddSeconds(at), TimeSpan.FromSeconds(took))
             );
+
+        public ClusterSnapshot Fails(int index, Outcome outcome, double at = 0, int times = 1)
+        {
+            for (var i = 0; i < times; i++)
+            {
+                snapshot = snapshot.Apply(
+                    index,
+                    new Answer<StatReading>(outcome, null, "as seen", Start.AddSeconds(at), TimeSpan.FromSeconds(3))
+                );
+            }
+            return snapshot;
         }
-        return snapshot;
+
+        /// <summary>Applies a list of registered proxies.</summary>
+        /// <param name="isLive">Whether clustermgr reports the proxy as live.</param>
+        public ClusterSnapshot WithProxies(
+            ServiceInstance[] proxies,
+            Func<ServiceInstance, bool> isLive,
+            DateTimeOffset? at = null
+        ) =>
+            snapshot.Apply(
+                ServiceRecord.Create(ServiceRecord.Proxy, proxies, new([.. proxies.Where(isLive)]), at ?? Start)
+            );
+
+        public ClusterSnapshot WithExpiredBlobnodes(params string[] urls) =>
+            snapshot.Apply(
+                ServiceRecord.Create(
+                    ServiceRecord.Blobnode,
+                    urls.Select(url => new ServiceInstance("BLOBNODE", url, "z0")),
+                    new([]),
+                    Start
+                )
+            );
+
+        /// <summary>Applies each probe result twice, because two equal results are needed to decide the state of a
+        /// host.</summary>
+        public ClusterSnapshot Probed(DateTimeOffset at, params (string Url, ProbeOutcome Outcome)[] probes)
+        {
+            foreach (var (url, outcome) in probes.Concat(probes))
+            {
+                var history = snapshot.AddProbe(snapshot.Hosts.Find(url)!, new(outcome), at);
+                snapshot = snapshot.ApplyProbes(new Dictionary<string, ProbeHistory> { [url] = history }, at);
+            }
+
+            return snapshot;
+        }
+
+        /// <summary>Adds a blobnode that responds to probes, which proves that the exporter can reach the
+        /// IDC.</summary>
+        public ClusterSnapshot Reaching(string idc)
+        {
+            ServiceInstance[] hosts = [new("BLOBNODE", "http://10.1.0.1", idc)];
+            return snapshot
+                .Apply(ServiceRecord.Create(ServiceRecord.Blobnode, hosts, new([.. hosts]), Start))
+                .Probed(Start, (hosts[0].Host, ProbeOutcome.Answers));
+        }
+
+        /// <summary>Applies one round of disk lists, at the time of the first list. The lists of broken and repairing
+        /// disks default to empty.</summary>
+        public ClusterSnapshot Fold(params (DiskState Kind, DiskList List)[] round)
+        {
+            var at = round[0].List.ReadAt;
+            var lists = new Dictionary<DiskState, DiskList>
+            {
+                [DiskState.Broken] = new(at, [], false),
+                [DiskState.Repairing] = new(at, [], false),
+            };
+            foreach (var (kind, list) in round)
+            {
+                lists[kind] = list;
+            }
+            return (snapshot with { At = at }).Apply(lists);
+        }
+
+        public ClusterSnapshot Fold(DiskState kind, DiskList list) => snapshot.Fold((kind, list));
     }
 
     public static StatReading Follower(ulong node, ulong term, ulong leader, ulong commit = 100) =>
@@ -82,20 +136,23 @@ internal static class Cluster
             Learner = learner,
         };
 
-    public static StatReading WithSpace(this StatReading reading, params IdcReading[] idcs) =>
-        reading with
-        {
-            Blobnodes = new SpaceReading
+    extension(StatReading reading)
+    {
+        public StatReading WithSpace(params IdcReading[] idcs) =>
+            reading with
             {
-                Total = 1000,
-                Free = 500,
-                Used = 500,
-                Writable = 400,
-                Disks = 8,
-                Nodes = 2,
-                Idcs = [.. idcs],
-            },
-        };
+                Blobnodes = new SpaceReading
+                {
+                    Total = 1000,
+                    Free = 500,
+                    Used = 500,
+                    Writable = 400,
+                    Disks = 8,
+                    Nodes = 2,
+                    Idcs = [.. idcs],
+                },
+            };
+    }
 
     /// <summary>Returns the analysis of the last snapshot, including the state remembered from the earlier
     /// snapshots.</summary>
@@ -103,74 +160,6 @@ internal static class Cluster
         snapshots
             .Skip(1)
             .Aggregate(ClusterAnalysis.FromSnapshot(snapshots.First()), new ClusterTracker(ClusterMemory.None).Advance);
-
-    /// <summary>Applies a list of registered proxies.</summary>
-    /// <param name="isLive">Whether clustermgr reports the proxy as live.</param>
-    public static ClusterSnapshot WithProxies(
-        this ClusterSnapshot snapshot,
-        ServiceInstance[] proxies,
-        Func<ServiceInstance, bool> isLive,
-        DateTimeOffset? at = null
-    ) =>
-        snapshot.Apply(
-            ServiceRecord.Create(ServiceRecord.Proxy, proxies, new([.. proxies.Where(isLive)]), at ?? Start)
-        );
-
-    public static ClusterSnapshot WithExpiredBlobnodes(this ClusterSnapshot snapshot, params string[] urls) =>
-        snapshot.Apply(
-            ServiceRecord.Create(
-                ServiceRecord.Blobnode,
-                urls.Select(url => new ServiceInstance("BLOBNODE", url, "z0")),
-                new([]),
-                Start
-            )
-        );
-
-    /// <summary>Applies each probe result twice, because two equal results are needed to decide the state of a
-    /// host.</summary>
-    public static ClusterSnapshot Probed(
-        this ClusterSnapshot snapshot,
-        DateTimeOffset at,
-        params (string Url, ProbeOutcome Outcome)[] probes
-    )
-    {
-        foreach (var (url, outcome) in probes.Concat(probes))
-        {
-            var history = snapshot.AddProbe(snapshot.Hosts.Find(url)!, new(outcome), at);
-            snapshot = snapshot.ApplyProbes(new Dictionary<string, ProbeHistory> { [url] = history }, at);
-        }
-
-        return snapshot;
-    }
-
-    /// <summary>Adds a blobnode that responds to probes, which proves that the exporter can reach the IDC.</summary>
-    public static ClusterSnapshot Reaching(this ClusterSnapshot snapshot, string idc)
-    {
-        ServiceInstance[] hosts = [new("BLOBNODE", "http://10.1.0.1", idc)];
-        return snapshot
-            .Apply(ServiceRecord.Create(ServiceRecord.Blobnode, hosts, new([.. hosts]), Start))
-            .Probed(Start, (hosts[0].Host, ProbeOutcome.Answers));
-    }
-
-    /// <summary>Applies one round of disk lists, at the time of the first list. The lists of broken and repairing disks
-    /// default to empty.</summary>
-    public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, params (DiskState Kind, DiskList List)[] round)
-    {
-        var at = round[0].List.ReadAt;
-        var lists = new Dictionary<DiskState, DiskList>
-        {
-            [DiskState.Broken] = new(at, [], false),
-            [DiskState.Repairing] = new(at, [], false),
-        };
-        foreach (var (kind, list) in round)
-        {
-            lists[kind] = list;
-        }
-        return (snapshot with { At = at }).Apply(lists);
-    }
-
-    public static ClusterSnapshot Fold(this ClusterSnapshot snapshot, DiskState kind, DiskList list) =>
-        snapshot.Fold((kind, list));
 
     public static Answer<T> Ok<T>(T value, double at = 0)
         where T : class => new(Outcome.Ok, value, "", Start.AddSeconds(at), TimeSpan.FromMilliseconds(5));

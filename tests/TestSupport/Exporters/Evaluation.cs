@@ -5,18 +5,23 @@ internal static class Evaluation
 {
     private static readonly AlertRules Rules = BuiltInRules.LoadShipped();
 
-    public static ClusterStatus Evaluated(this ClusterAnalysis analysis) =>
-        new(analysis) { Evaluated = OneOffCheck.Evaluate(Rules, analysis) };
-
-    /// <summary>Evaluates the rules and publishes the alerts for each cluster, as a running exporter does.</summary>
-    public static void Evaluate(this ClusterRegistry registry)
+    extension(ClusterAnalysis analysis)
     {
-        foreach (var publication in registry.Clusters.Select(poller => poller.Publication))
-        {
-            publication.Publish(publication.Analysis.Evaluated().Evaluated!, isPreview: true);
-        }
+        public ClusterStatus Evaluated() => new(analysis) { Evaluated = OneOffCheck.Evaluate(Rules, analysis) };
+
+        public ImmutableArray<Alert> FindAlerts() => analysis.Evaluated().Evaluated!.Alerts;
     }
 
-    public static ImmutableArray<Alert> FindAlerts(this ClusterAnalysis analysis) =>
-        analysis.Evaluated().Evaluated!.Alerts;
+    extension(ClusterRegistry registry)
+    {
+        /// <summary>Evaluates the rules and publishes the alerts for each cluster, as a running exporter
+        /// does.</summary>
+        public void Evaluate()
+        {
+            foreach (var publication in registry.Clusters.Select(poller => poller.Publication))
+            {
+                publication.Publish(publication.Analysis.Evaluated().Evaluated!, isPreview: true);
+            }
+        }
+    }
 }

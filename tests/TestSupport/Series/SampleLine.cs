@@ -3,14 +3,17 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>Parses sample lines of the exporter's /metrics output: metric{label="value"} number.</summary>
 internal static class SampleLine
 {
-    /// <summary>Adds all samples of a /metrics body to the evaluator.</summary>
-    public static void AddLines(this ClusterRuleEvaluator evaluator, string page, int sample)
+    extension(ClusterRuleEvaluator evaluator)
     {
-        foreach (var line in page.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        /// <summary>Adds all samples of a /metrics body to the evaluator.</summary>
+        public void AddLines(string page, int sample)
         {
-            var cut = line.LastIndexOf(' ');
-            var (metric, labels) = ParseSeries(line[..cut]);
-            evaluator.Store.Add(metric, evaluator.InternLabels(labels), sample, ParseValue(line.AsSpan(cut + 1)));
+            foreach (var line in page.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            {
+                var cut = line.LastIndexOf(' ');
+                var (metric, labels) = ParseSeries(line[..cut]);
+                evaluator.Store.Add(metric, evaluator.InternLabels(labels), sample, ParseValue(line.AsSpan(cut + 1)));
+            }
         }
     }
 

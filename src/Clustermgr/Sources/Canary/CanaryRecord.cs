@@ -49,41 +49,46 @@ public sealed record CanaryRecord(string Access)
 
 public static class CanaryUpdates
 {
-    /// <param name="mode">The blob's code mode; null if the access service chose it.</param>
-    /// <param name="isLeaderless">Without a raft leader, failed writes are not blamed on the access service.</param>
-    public static ClusterSnapshot ApplyCanary(
-        this ClusterSnapshot before,
-        string access,
-        CodeMode? mode,
-        CanaryStep step,
-        CanaryAttempt attempt,
-        bool isLeaderless
-    )
+    extension(ClusterSnapshot before)
     {
-        // Failures count only if the exporter reaches the cluster. A sidecar whose member is down cannot know whether
-        // there is a quorum, so it ignores even error responses.
-        var isReached =
-            (attempt.IsAnswered && before.Settings.Role is not LoneSidecar) || before.Members.Any(member => member.Up);
-        return (before with { At = attempt.At }).UpdateCanary(access, canary => step switch
-            {
-                CanaryStep.Put => canary.With(mode, tries =>
-                    tries with
-                    {
-                        Put = tries.Put.Add(attempt, isReached && !isLeaderless),
-                    }
-                ),
-                CanaryStep.Get => canary.With(mode, tries => tries with { Get = tries.Get.Add(attempt, isReached) }),
-                _ => canary with { Delete = canary.Delete.Add(attempt, isReached) },
-            });
-    }
-
-    public static ClusterSnapshot UpdateCanary(
-        this ClusterSnapshot before,
-        string access,
-        Func<CanaryRecord, CanaryRecord> update
-    ) =>
-        before with
+        /// <param name="mode">The blob's code mode; null if the access service chose it.</param>
+        /// <param name="isLeaderless">Without a raft leader, failed writes are not blamed on the access
+        /// service.</param>
+        public ClusterSnapshot ApplyCanary(
+            string access,
+            CodeMode? mode,
+            CanaryStep step,
+            CanaryAttempt attempt,
+            bool isLeaderless
+        )
         {
-            Canaries = [.. before.Canaries.Select(canary => canary.Access == access ? update(canary) : canary)],
-        };
+            // Failures count only if the exporter reaches the cluster. A sidecar whose member is down cannot know
+            // whether there is a quorum, so it ignores even error responses.
+            var isReached =
+                (attempt.IsAnswered && before.Settings.Role is not LoneSidecar)
+                || before.Members.Any(member => member.Up);
+            return (before with { At = attempt.At }).UpdateCanary(access, canary => step switch
+                {
+                    CanaryStep.Put => canary.With(mode, tries =>
+                        tries with
+                        {
+                            Put = tries.Put.Add(attempt, isReached && !isLeaderless),
+                        }
+                    ),
+                    CanaryStep.Get => canary.With(mode, tries =>
+                        tries with
+                        {
+                            Get = tries.Get.Add(attempt, isReached),
+                        }
+                    ),
+                    _ => canary with { Delete = canary.Delete.Add(attempt, isReached) },
+                });
+        }
+
+        public ClusterSnapshot UpdateCanary(string access, Func<CanaryRecord, CanaryRecord> update) =>
+            before with
+            {
+                Canaries = [.. before.Canaries.Select(canary => canary.Access == access ? update(canary) : canary)],
+            };
+    }
 }

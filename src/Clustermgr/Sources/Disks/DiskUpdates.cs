@@ -5,52 +5,56 @@ namespace Clustermgr.Sources.Disks;
 
 public static class DiskUpdates
 {
-    /// <summary>Applies all lists of a round at once, so that a disk moving between lists does not disappear.</summary>
-    public static ClusterSnapshot Apply(this ClusterSnapshot before, IReadOnlyDictionary<DiskState, DiskList> lists)
+    extension(ClusterSnapshot before)
     {
-        var disks = before.Disks.Apply(lists, before.At, before.HostChunks).WithReplaced(before.HostChunks);
-        return before with { Disks = disks, HostChunks = before.HostChunks?.Without(disks), DisksAttempted = true };
-    }
-
-    /// <summary>A listing takes time, so it can include a disk that has failed meanwhile.</summary>
-    public static ClusterSnapshot Apply(this ClusterSnapshot before, HostChunks hosts) =>
-        before with
+        /// <summary>Applies all lists of a round at once, so that a disk moving between lists does not
+        /// disappear.</summary>
+        public ClusterSnapshot Apply(IReadOnlyDictionary<DiskState, DiskList> lists)
         {
-            At = hosts.At,
-            HostChunks = hosts.Without(before.Disks),
-            LastHostChunks = hosts,
-            DiskIo = ForgetPredecessors(before, hosts),
-            Disks = (
-                before.Disks.Truncated ? before.Disks.WithLists(before.Disks.Lists, hosts.At, hosts) : before.Disks
-            ).WithReplaced(hosts),
-        };
+            var disks = before.Disks.Apply(lists, before.At, before.HostChunks).WithReplaced(before.HostChunks);
+            return before with { Disks = disks, HostChunks = before.HostChunks?.Without(disks), DisksAttempted = true };
+        }
 
-    public static ClusterSnapshot ApplyUnits(this ClusterSnapshot before, DiskRecord disk, int units, DateTimeOffset at)
-    {
-        var known = before.Disks.Progress.GetValueOrDefault(disk.Disk.Id);
-        return before.Apply(DiskProgress.Update(known, disk.Disk.Id, disk.Task, units, at));
-    }
+        /// <summary>A listing takes time, so it can include a disk that has failed meanwhile.</summary>
+        public ClusterSnapshot Apply(HostChunks hosts) =>
+            before with
+            {
+                At = hosts.At,
+                HostChunks = hosts.Without(before.Disks),
+                LastHostChunks = hosts,
+                DiskIo = ForgetPredecessors(before, hosts),
+                Disks = (
+                    before.Disks.Truncated ? before.Disks.WithLists(before.Disks.Lists, hosts.At, hosts) : before.Disks
+                ).WithReplaced(hosts),
+            };
 
-    public static ClusterSnapshot ApplyActiveVolumes(this ClusterSnapshot before, VolumeBatch active)
-    {
-        var volumes = active
-            .Volumes.SelectMany(volume => volume.Units, (volume, unit) => (unit.DiskId, volume.Id))
-            .ToLookup(unit => unit.DiskId, unit => unit.Id);
-        return before
-            .Disks.Progress.Values.Where(disk => disk.Task == TaskReading.DiskDrop)
-            .Aggregate(before, (known, disk) => known.Apply(disk with { ActiveVolumes = [.. volumes[disk.Disk]] }));
-    }
-
-    public static ClusterSnapshot ApplyJobs(this ClusterSnapshot before, ulong disk, DiskJobs jobs) =>
-        before.Disks.Progress.TryGetValue(disk, out var progress)
-            ? before.Apply(progress with { Jobs = jobs.Jobs })
-            : before;
-
-    private static ClusterSnapshot Apply(this ClusterSnapshot before, DiskProgress progress) =>
-        before with
+        public ClusterSnapshot ApplyUnits(DiskRecord disk, int units, DateTimeOffset at)
         {
-            Disks = before.Disks with { Progress = before.Disks.Progress.SetItem(progress.Disk, progress) },
-        };
+            var known = before.Disks.Progress.GetValueOrDefault(disk.Disk.Id);
+            return before.Apply(DiskProgress.Update(known, disk.Disk.Id, disk.Task, units, at));
+        }
+
+        public ClusterSnapshot ApplyActiveVolumes(VolumeBatch active)
+        {
+            var volumes = active
+                .Volumes.SelectMany(volume => volume.Units, (volume, unit) => (unit.DiskId, volume.Id))
+                .ToLookup(unit => unit.DiskId, unit => unit.Id);
+            return before
+                .Disks.Progress.Values.Where(disk => disk.Task == TaskReading.DiskDrop)
+                .Aggregate(before, (known, disk) => known.Apply(disk with { ActiveVolumes = [.. volumes[disk.Disk]] }));
+        }
+
+        public ClusterSnapshot ApplyJobs(ulong disk, DiskJobs jobs) =>
+            before.Disks.Progress.TryGetValue(disk, out var progress)
+                ? before.Apply(progress with { Jobs = jobs.Jobs })
+                : before;
+
+        private ClusterSnapshot Apply(DiskProgress progress) =>
+            before with
+            {
+                Disks = before.Disks with { Progress = before.Disks.Progress.SetItem(progress.Disk, progress) },
+            };
+    }
 
     /// <summary>Forgets the bad shards of each disk whose id now belongs to another disk, as in a cluster that was
     /// rebuilt. Otherwise notes when the disk was created, which tells the next disk from it.</summary>

@@ -4,81 +4,80 @@ namespace Clustermgr.Sources.Hosts;
 
 public static class HostUpdates
 {
-    /// <summary>Replaces the hosts of one service with its current instances, and keeps their history.</summary>
-    internal static ClusterSnapshot ApplyListing(this ClusterSnapshot before, ServiceRecord service)
+    extension(ClusterSnapshot before)
     {
-        var known = before.Hosts.All.Where(host => host.Service == service.Service).ToDictionary(host => host.Url);
-        var listed = service.Hosts.Select(instance =>
+        /// <summary>Replaces the hosts of one service with its current instances, and keeps their history.</summary>
+        internal ClusterSnapshot ApplyListing(ServiceRecord service)
         {
-            var host = known.GetValueOrDefault(instance.Host)
-                ?? new(service.Service, instance.Host, instance.Idc)
-                {
-                    Probes = before.ReachedEarlier.Contains(new(service.Service, instance.Idc))
-                        ? ProbeHistory.AnsweredEarlier
-                        : ProbeHistory.None,
-                };
-            return
-                host with
-                {
-                    Idc = instance.Idc,
-                    ExpiredSince = instance.IsLive ? null : host.ExpiredSince ?? service.ReadAt,
-                    WasLive = host.WasLive || instance.IsLive,
-                }
-                    is var next
-                && next == host
-                ? host
-                : next;
-        });
-        var all = before
-            .Hosts.All.Where(host => host.Service != service.Service)
-            .Concat(listed)
-            .OrderBy(host => host.Service, StringComparer.Ordinal);
-        return before with
-        {
-            Hosts = new([.. all], before.Hosts.ListedAt.SetItem(service.Service, service.ReadAt)),
-            ReachedEarlier = before.ReachedEarlier.RemoveAll(place => place.Service == service.Service),
-        };
+            var known = before.Hosts.All.Where(host => host.Service == service.Service).ToDictionary(host => host.Url);
+            var listed = service.Hosts.Select(instance =>
+            {
+                var host = known.GetValueOrDefault(instance.Host)
+                    ?? new(service.Service, instance.Host, instance.Idc)
+                    {
+                        Probes = before.ReachedEarlier.Contains(new(service.Service, instance.Idc))
+                            ? ProbeHistory.AnsweredEarlier
+                            : ProbeHistory.None,
+                    };
+                return
+                    host with
+                    {
+                        Idc = instance.Idc,
+                        ExpiredSince = instance.IsLive ? null : host.ExpiredSince ?? service.ReadAt,
+                        WasLive = host.WasLive || instance.IsLive,
+                    }
+                        is var next
+                    && next == host
+                    ? host
+                    : next;
+            });
+            var all = before
+                .Hosts.All.Where(host => host.Service != service.Service)
+                .Concat(listed)
+                .OrderBy(host => host.Service, StringComparer.Ordinal);
+            return before with
+            {
+                Hosts = new([.. all], before.Hosts.ListedAt.SetItem(service.Service, service.ReadAt)),
+                ReachedEarlier = before.ReachedEarlier.RemoveAll(place => place.Service == service.Service),
+            };
+        }
+
+        /// <summary>Applies the new probe histories of some hosts, by URL.</summary>
+        public ClusterSnapshot ApplyProbes(IReadOnlyDictionary<string, ProbeHistory> probes, DateTimeOffset at) =>
+            before with
+            {
+                At = at,
+                Hosts = before.Hosts.Select(host =>
+                    probes.TryGetValue(host.Url, out var history) ? host with { Probes = history } : host
+                ),
+            };
     }
 
-    /// <summary>Applies the new probe histories of some hosts, by URL.</summary>
-    public static ClusterSnapshot ApplyProbes(
-        this ClusterSnapshot before,
-        IReadOnlyDictionary<string, ProbeHistory> probes,
-        DateTimeOffset at
-    ) =>
-        before with
-        {
-            At = at,
-            Hosts = before.Hosts.Select(host =>
-                probes.TryGetValue(host.Url, out var history) ? host with { Probes = history } : host
-            ),
-        };
-
-    /// <summary>Adds a probe result to a host's history. A response that lists another blobnode's disks (stale DNS, NAT
-    /// or a reused address) counts as foreign.</summary>
-    /// <param name="snapshot">The snapshot from before the probe was sent.</param>
-    public static ProbeHistory AddProbe(
-        this ClusterSnapshot snapshot,
-        HostRecord host,
-        ProbeResult result,
-        DateTimeOffset at
-    )
+    extension(ClusterSnapshot snapshot)
     {
-        var expected = snapshot.LastHostChunks?.GetDisks(host.Url) ?? [];
-        var isForeign =
-            result.Disks is [_, ..] loaded
-            && (
-                loaded.Any(disk => Differs(disk.Host, host.Url) || Differs(disk.ClusterId, snapshot.ClusterId))
-                || (
-                    !expected.IsEmpty
-                    && !loaded.Any(disk =>
-                        expected.Any(known => known.Id == disk.Id || (disk.Host is not null && known.Path == disk.Path))
+        /// <summary>Adds a probe result to a host's history. A response that lists another blobnode's disks (stale DNS,
+        /// NAT or a reused address) counts as foreign.</summary>
+        /// <param name="snapshot">The snapshot from before the probe was sent.</param>
+        public ProbeHistory AddProbe(HostRecord host, ProbeResult result, DateTimeOffset at)
+        {
+            var expected = snapshot.LastHostChunks?.GetDisks(host.Url) ?? [];
+            var isForeign =
+                result.Disks is [_, ..] loaded
+                && (
+                    loaded.Any(disk => Differs(disk.Host, host.Url) || Differs(disk.ClusterId, snapshot.ClusterId))
+                    || (
+                        !expected.IsEmpty
+                        && !loaded.Any(disk =>
+                            expected.Any(known =>
+                                known.Id == disk.Id || (disk.Host is not null && known.Path == disk.Path)
+                            )
+                        )
                     )
-                )
-            );
-        return host.Probes.Add(isForeign ? new(ProbeOutcome.Foreign) : result, expected, at);
+                );
+            return host.Probes.Add(isForeign ? new(ProbeOutcome.Foreign) : result, expected, at);
 
-        static bool Differs<T>(T? reported, T? known) =>
-            reported is not null && known is not null && !reported.Equals(known);
+            static bool Differs<T>(T? reported, T? known) =>
+                reported is not null && known is not null && !reported.Equals(known);
+        }
     }
 }

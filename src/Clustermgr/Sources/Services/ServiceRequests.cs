@@ -10,45 +10,40 @@ public static class ServiceRequests
         SwitchRequests.IsUnset(status, error) ? [] : null
     );
 
-    /// <summary>Lists every registered instance of every service, including dead instances.</summary>
-    public static Task<Answer<ServiceList>> ListServicesAsync(this ClustermgrClient client, CancellationToken ct) =>
-        client.AskAsync("/service/list", Services, client.Get<IServiceReads>().ListAsync, ct);
+    extension(ClustermgrClient client)
+    {
+        /// <summary>Lists every registered instance of every service, including dead instances.</summary>
+        public Task<Answer<ServiceList>> ListServicesAsync(CancellationToken ct) =>
+            client.AskAsync("/service/list", Services, client.Get<IServiceReads>().ListAsync, ct);
 
-    /// <summary>Lists the live instances of one service.</summary>
-    /// <param name="name">In upper case: BLOBNODE, PROXY, SCHEDULER, WORKER or SHARDNODE.</param>
-    public static Task<Answer<ServiceList>> GetServiceAsync(
-        this ClustermgrClient client,
-        string name,
-        CancellationToken ct
-    ) =>
-        client.AskAsync(
-            $"/service/get?name={name}",
-            Services,
-            stop => client.Get<IServiceReads>().GetAsync(name, stop),
-            ct
-        );
+        /// <summary>Lists the live instances of one service.</summary>
+        /// <param name="name">In upper case: BLOBNODE, PROXY, SCHEDULER, WORKER or SHARDNODE.</param>
+        public Task<Answer<ServiceList>> GetServiceAsync(string name, CancellationToken ct) =>
+            client.AskAsync(
+                $"/service/get?name={name}",
+                Services,
+                stop => client.Get<IServiceReads>().GetAsync(name, stop),
+                ct
+            );
 
-    /// <param name="own">The definitions for names that CubeFS does not have built in.</param>
-    public static Task<Answer<CodeModePolicies>> GetCodeModesAsync(
-        this ClustermgrClient client,
-        ImmutableArray<CodeMode> own,
-        CancellationToken ct
-    ) =>
-        client.AskAsync(
-            $"/config/get?key={CodeModeParser.Key}",
-            new ResponseFormat<CodeModePolicies>(
-                (ReadOnlyMemory<byte> body, out string reason) => CodeModeParser.Parse(body, own, out reason),
-                static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
-            ),
-            stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.Key, stop),
-            ct
-        );
+        /// <param name="own">The definitions for names that CubeFS does not have built in.</param>
+        public Task<Answer<CodeModePolicies>> GetCodeModesAsync(ImmutableArray<CodeMode> own, CancellationToken ct) =>
+            client.AskAsync(
+                $"/config/get?key={CodeModeParser.Key}",
+                new ResponseFormat<CodeModePolicies>(
+                    (ReadOnlyMemory<byte> body, out string reason) => CodeModeParser.Parse(body, own, out reason),
+                    static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
+                ),
+                stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.Key, stop),
+                ct
+            );
 
-    public static Task<Answer<CodeMode[]>> GetOwnCodeModesAsync(this ClustermgrClient client, CancellationToken ct) =>
-        client.AskAsync(
-            $"/config/get?key={CodeModeParser.OwnKey}",
-            OwnModes,
-            stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.OwnKey, stop),
-            ct
-        );
+        public Task<Answer<CodeMode[]>> GetOwnCodeModesAsync(CancellationToken ct) =>
+            client.AskAsync(
+                $"/config/get?key={CodeModeParser.OwnKey}",
+                OwnModes,
+                stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.OwnKey, stop),
+                ct
+            );
+    }
 }

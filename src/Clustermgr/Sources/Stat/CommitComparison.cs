@@ -23,23 +23,22 @@ public sealed record CommitComparison(
 
 public static class CommitComparisons
 {
-    /// <summary>Compares the commit index of a member that has just responded with those of the other
-    /// members.</summary>
-    /// <param name="answered">The member's record, with the new response as its reading.</param>
-    public static ClusterSnapshot CompareCommits(
-        this ClusterSnapshot snapshot,
-        MemberRecord answered,
-        DateTimeOffset at
-    )
+    extension(ClusterSnapshot snapshot)
     {
-        foreach (var other in snapshot.Members)
+        /// <summary>Compares the commit index of a member that has just responded with those of the other
+        /// members.</summary>
+        /// <param name="answered">The member's record, with the new response as its reading.</param>
+        public ClusterSnapshot CompareCommits(MemberRecord answered, DateTimeOffset at)
         {
-            if (other is { Up: true, Reading: not null } && other.Name != answered.Name)
+            foreach (var other in snapshot.Members)
             {
-                snapshot = Compare(Compare(snapshot, answered, other, at), other, answered, at);
+                if (other is { Up: true, Reading: not null } && other.Name != answered.Name)
+                {
+                    snapshot = Compare(Compare(snapshot, answered, other, at), other, answered, at);
+                }
             }
+            return snapshot;
         }
-        return snapshot;
     }
 
     private static ClusterSnapshot Compare(

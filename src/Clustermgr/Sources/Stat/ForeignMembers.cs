@@ -35,49 +35,52 @@ public static class ForeignMembers
         return null;
     }
 
-    /// <summary>Discards earlier responses that a newer response shows to be from another cluster.</summary>
-    public static ClusterSnapshot WithoutForeignMembers(this ClusterSnapshot snapshot)
+    extension(ClusterSnapshot snapshot)
     {
-        for (var i = 0; i < snapshot.Members.Length; i++)
+        /// <summary>Discards earlier responses that a newer response shows to be from another cluster.</summary>
+        public ClusterSnapshot WithoutForeignMembers()
         {
-            if (
-                snapshot.Members[i] is { Up: true, Reading: not null } member
-                && Describe(snapshot, member) is { } reason
-            )
+            for (var i = 0; i < snapshot.Members.Length; i++)
             {
-                var tally = member.Tallies[(int)Endpoint.Stat] with { Outcome = Outcome.OtherCluster };
-                var foreign = member with
+                if (
+                    snapshot.Members[i] is { Up: true, Reading: not null } member
+                    && Describe(snapshot, member) is { } reason
+                )
                 {
-                    Tallies = member.Tallies.SetItem((int)Endpoint.Stat, tally),
-                    Outcome = Outcome.OtherCluster,
-                    Detail = reason,
-                    ConsecutiveOutcomes = 1,
-                    Since = snapshot.At,
-                };
-                snapshot = snapshot.WithForeign(i, foreign);
-            }
-        }
-        return snapshot;
-    }
-
-    /// <summary>Stores a foreign member's record, and discards everything that the member reported.</summary>
-    public static ClusterSnapshot WithForeign(this ClusterSnapshot snapshot, int index, MemberRecord member) =>
-        snapshot with
-        {
-            Members = snapshot.Members.SetItem(
-                index,
-                member with
-                {
-                    Reading = null,
-                    NodeId = null,
-                    IsNodeIdProven = false,
+                    var tally = member.Tallies[(int)Endpoint.Stat] with { Outcome = Outcome.OtherCluster };
+                    var foreign = member with
+                    {
+                        Tallies = member.Tallies.SetItem((int)Endpoint.Stat, tally),
+                        Outcome = Outcome.OtherCluster,
+                        Detail = reason,
+                        ConsecutiveOutcomes = 1,
+                        Since = snapshot.At,
+                    };
+                    snapshot = snapshot.WithForeign(i, foreign);
                 }
-            ),
-            LastVoters =
-                member.Reading?.Raft is { State: RaftState.Leader } raft && raft.Term == snapshot.LastVoters?.Term
-                    ? null
-                    : snapshot.LastVoters,
-        };
+            }
+            return snapshot;
+        }
+
+        /// <summary>Stores a foreign member's record, and discards everything that the member reported.</summary>
+        public ClusterSnapshot WithForeign(int index, MemberRecord member) =>
+            snapshot with
+            {
+                Members = snapshot.Members.SetItem(
+                    index,
+                    member with
+                    {
+                        Reading = null,
+                        NodeId = null,
+                        IsNodeIdProven = false,
+                    }
+                ),
+                LastVoters =
+                    member.Reading?.Raft is { State: RaftState.Leader } raft && raft.Term == snapshot.LastVoters?.Term
+                        ? null
+                        : snapshot.LastVoters,
+            };
+    }
 
     /// <summary>Returns a warning if two members may belong to different clusters but there is no proof yet, as after a
     /// single poll or before commit indexes were compared. Otherwise returns null.</summary>

@@ -4,89 +4,95 @@ namespace Clustermgr.Sources.Stat;
 
 public static class StatUpdates
 {
-    public static ClusterSnapshot Apply(this ClusterSnapshot before, int index, Answer<StatReading> answer)
+    extension(ClusterSnapshot before)
     {
-        var member = before.Members[index];
-        StatReading? forwarded = null;
-        if (answer.Value is { Raft: var raft })
+        public ClusterSnapshot Apply(int index, Answer<StatReading> answer)
         {
-            if (raft.Term != member.Term)
+            var member = before.Members[index];
+            StatReading? forwarded = null;
+            if (answer.Value is { Raft: var raft })
             {
-                member = member with { Term = raft.Term, TermSince = before.PolledOnce ? answer.At : null };
-            }
-            var answered = member with { Reading = answer.Value, RequestedAt = answer.At - answer.Took };
-            before = before.CompareCommits(answered, answer.At);
-            if (ForeignMembers.Describe(before, answered) is { } reason)
-            {
-                answer = answer with { Outcome = Outcome.OtherCluster, Value = null, Detail = reason };
-            }
-        }
-        if (answer.Value is { } reading && MemberIdentity.ForwardedFrom(before, index, reading) is { } other)
-        {
-            forwarded = reading;
-            answer = answer with
-            {
-                Outcome = Outcome.Forwarded,
-                Value = null,
-                Detail = $"answered with the body of {other} (node_id {reading.Raft.NodeId})",
-            };
-        }
-        var sameOutcomes = member.Outcome == answer.Outcome ? member.ConsecutiveOutcomes + 1 : 1;
-        var hasUpChanged = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
-        var now = (
-            answer.Value is { } own
-                ? ApplyAnswer(member, DropUncountedSpace(before, own), answer.At - answer.Took)
-                : ApplyFailure(member, before.Settings)
-        ) with
-        {
-            Forwarded = forwarded,
-            Latency = answer.Outcome switch
-            {
-                // Timeouts followed by a success count as one slow response.
-                Outcome.Ok when member.Outcome == Outcome.Timeout => member
-                    .Latency.Add(TimeSpan.MaxValue)
-                    .Add(answer.Took, answer.WasLate),
-                Outcome.Ok => member.Latency.Add(answer.Took, answer.WasLate),
-                Outcome.Timeout => member.Latency,
-                _ => default,
-            },
-            Unresponsiveness =
-                answer.Outcome != Outcome.Timeout ? answer.Unresponsiveness
-                : member.Unresponsiveness == Unresponsiveness.Hangs ? Unresponsiveness.Hangs
-                : answer.Unresponsiveness ?? member.Unresponsiveness,
-            Outcome = answer.Outcome,
-            Detail = answer.Detail,
-            Reason = answer.Reason ?? "",
-            AddressHint = answer.AddressHint,
-            ConsecutiveOutcomes = sameOutcomes,
-            ReportedOutcome =
-                hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls ? answer.Outcome : member.ReportedOutcome,
-            Since = hasUpChanged ? answer.At : member.Since,
-            RefusedAt = answer.Outcome == Outcome.Refused ? answer.At : member.RefusedAt,
-            LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
-                ? member.LastRespondedAt
-                : answer.At,
-        };
-        var next =
-            now.Outcome == Outcome.OtherCluster
-                ? before.WithForeign(index, now)
-                : before with
+                if (raft.Term != member.Term)
                 {
-                    Members = before.Members.SetItem(index, now),
+                    member = member with { Term = raft.Term, TermSince = before.PolledOnce ? answer.At : null };
+                }
+                var answered = member with { Reading = answer.Value, RequestedAt = answer.At - answer.Took };
+                before = before.CompareCommits(answered, answer.At);
+                if (ForeignMembers.Describe(before, answered) is { } reason)
+                {
+                    answer = answer with { Outcome = Outcome.OtherCluster, Value = null, Detail = reason };
+                }
+            }
+            if (answer.Value is { } reading && MemberIdentity.ForwardedFrom(before, index, reading) is { } other)
+            {
+                forwarded = reading;
+                answer = answer with
+                {
+                    Outcome = Outcome.Forwarded,
+                    Value = null,
+                    Detail = $"answered with the body of {other} (node_id {reading.Raft.NodeId})",
                 };
-        next = next.CountRequest(index, Endpoint.Stat, answer.Outcome, answer.At, answer.Took).WithoutForeignMembers();
-        if (Leadership.HighestTerm(next) is { } term && term != before.HighestTermSeen?.Term)
-        {
-            next = next with { HighestTermSeen = new(term, before.PolledOnce ? next.At : null) };
-        }
+            }
+            var sameOutcomes = member.Outcome == answer.Outcome ? member.ConsecutiveOutcomes + 1 : 1;
+            var hasUpChanged = member.Outcome is null || member.Up != (answer.Outcome == Outcome.Ok);
+            var now = (
+                answer.Value is { } own
+                    ? ApplyAnswer(member, DropUncountedSpace(before, own), answer.At - answer.Took)
+                    : ApplyFailure(member, before.Settings)
+            ) with
+            {
+                Forwarded = forwarded,
+                Latency = answer.Outcome switch
+                {
+                    // Timeouts followed by a success count as one slow response.
+                    Outcome.Ok when member.Outcome == Outcome.Timeout => member
+                        .Latency.Add(TimeSpan.MaxValue)
+                        .Add(answer.Took, answer.WasLate),
+                    Outcome.Ok => member.Latency.Add(answer.Took, answer.WasLate),
+                    Outcome.Timeout => member.Latency,
+                    _ => default,
+                },
+                Unresponsiveness =
+                    answer.Outcome != Outcome.Timeout ? answer.Unresponsiveness
+                    : member.Unresponsiveness == Unresponsiveness.Hangs ? Unresponsiveness.Hangs
+                    : answer.Unresponsiveness ?? member.Unresponsiveness,
+                Outcome = answer.Outcome,
+                Detail = answer.Detail,
+                Reason = answer.Reason ?? "",
+                AddressHint = answer.AddressHint,
+                ConsecutiveOutcomes = sameOutcomes,
+                ReportedOutcome =
+                    hasUpChanged || sameOutcomes >= Thresholds.ReportAfterPolls
+                        ? answer.Outcome
+                        : member.ReportedOutcome,
+                Since = hasUpChanged ? answer.At : member.Since,
+                RefusedAt = answer.Outcome == Outcome.Refused ? answer.At : member.RefusedAt,
+                LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
+                    ? member.LastRespondedAt
+                    : answer.At,
+            };
+            var next =
+                now.Outcome == Outcome.OtherCluster
+                    ? before.WithForeign(index, now)
+                    : before with
+                    {
+                        Members = before.Members.SetItem(index, now),
+                    };
+            next = next.CountRequest(index, Endpoint.Stat, answer.Outcome, answer.At, answer.Took)
+                .WithoutForeignMembers();
+            if (Leadership.HighestTerm(next) is { } term && term != before.HighestTermSeen?.Term)
+            {
+                next = next with { HighestTermSeen = new(term, before.PolledOnce ? next.At : null) };
+            }
 
-        if (Leadership.FindNamedLeaders(next) is { } claimed)
-        {
-            next = next with { LastNamedLeader = claimed.FirstOrDefault() };
+            if (Leadership.FindNamedLeaders(next) is { } claimed)
+            {
+                next = next with { LastNamedLeader = claimed.FirstOrDefault() };
+            }
+            return ReferenceEquals(Leadership.FindLeader(next), next.Members[index])
+                ? ApplyLeaderList(next, next.Members[index].Reading!, answer.At)
+                : next;
         }
-        return ReferenceEquals(Leadership.FindLeader(next), next.Members[index])
-            ? ApplyLeaderList(next, next.Members[index].Reading!, answer.At)
-            : next;
     }
 
     /// <summary>A cluster was installed anew if its leader has no volumes, and each other member answers the same. An

@@ -8,13 +8,18 @@ public static class SwitchRequests
         IsUnset(status, error) ? new SwitchReading(null) : null
     );
 
-    /// <summary>Reads a switch. The read is linearizable: it costs a quorum round trip, and hangs without a
-    /// quorum.</summary>
-    public static Task<Answer<SwitchReading>> GetSwitchAsync(
-        this ClustermgrClient client,
-        string key,
-        CancellationToken ct
-    ) => client.AskAsync($"/config/get?key={key}", Switch, stop => client.Get<IConfigReads>().GetAsync(key, stop), ct);
+    extension(ClustermgrClient client)
+    {
+        /// <summary>Reads a switch. The read is linearizable: it costs a quorum round trip, and hangs without a
+        /// quorum.</summary>
+        public Task<Answer<SwitchReading>> GetSwitchAsync(string key, CancellationToken ct) =>
+            client.AskAsync(
+                $"/config/get?key={key}",
+                Switch,
+                stop => client.Get<IConfigReads>().GetAsync(key, stop),
+                ct
+            );
+    }
 
     /// <summary>Only clustermgr's own 404 means that the key is unset; the 404 of an unknown path, or of a proxy, does
     /// not.</summary>

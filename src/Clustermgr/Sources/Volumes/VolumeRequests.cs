@@ -23,42 +23,39 @@ public static class VolumeRequests
         HeapBytesPerByte = 12,
     };
 
-    /// <summary>Lists one batch of volumes. Pass marker 0 for the first batch; an empty batch ends the list.</summary>
-    /// <param name="units">True to parse the units as well.</param>
-    public static Task<Answer<VolumeBatch>> ListVolumesAsync(
-        this ClustermgrClient client,
-        ulong marker,
-        bool units,
-        CancellationToken ct,
-        int count = ClustermgrClient.BatchSize
-    ) =>
-        client.AskAsync(
-            "/volume/list",
-            units ? VolumesWithUnits : Volumes,
-            stop => client.Get<IVolumeReads>().ListAsync(count, ClustermgrClient.GetMarker(marker), stop),
-            ct
-        );
+    extension(ClustermgrClient client)
+    {
+        /// <summary>Lists one batch of volumes. Pass marker 0 for the first batch; an empty batch ends the
+        /// list.</summary>
+        /// <param name="units">True to parse the units as well.</param>
+        public Task<Answer<VolumeBatch>> ListVolumesAsync(
+            ulong marker,
+            bool units,
+            CancellationToken ct,
+            int count = ClustermgrClient.BatchSize
+        ) =>
+            client.AskAsync(
+                "/volume/list",
+                units ? VolumesWithUnits : Volumes,
+                stop => client.Get<IVolumeReads>().ListAsync(count, ClustermgrClient.GetMarker(marker), stop),
+                ct
+            );
 
-    /// <summary>Lists the volumes that are allocated to proxies, with their units.</summary>
-    public static Task<Answer<VolumeBatch>> ListActiveVolumesAsync(
-        this ClustermgrClient client,
-        CancellationToken ct
-    ) =>
-        client.AskAsync(
-            "/v2/volume/list?status=2",
-            ActiveVolumes,
-            stop => client.Get<IVolumeReads>().ListByStatusAsync(Active, stop),
-            ct
-        );
+        /// <summary>Lists the volumes that are allocated to proxies, with their units.</summary>
+        public Task<Answer<VolumeBatch>> ListActiveVolumesAsync(CancellationToken ct) =>
+            client.AskAsync(
+                "/v2/volume/list?status=2",
+                ActiveVolumes,
+                stop => client.Get<IVolumeReads>().ListByStatusAsync(Active, stop),
+                ct
+            );
 
-    public static Task<Answer<VolumeBatch>> ListUnlockingVolumesAsync(
-        this ClustermgrClient client,
-        CancellationToken ct
-    ) =>
-        client.AskAsync(
-            "/v2/volume/list?status=4",
-            Volumes,
-            stop => client.Get<IVolumeReads>().ListByStatusAsync(Unlocking, stop),
-            ct
-        );
+        public Task<Answer<VolumeBatch>> ListUnlockingVolumesAsync(CancellationToken ct) =>
+            client.AskAsync(
+                "/v2/volume/list?status=4",
+                Volumes,
+                stop => client.Get<IVolumeReads>().ListByStatusAsync(Unlocking, stop),
+                ct
+            );
+    }
 }

@@ -10,53 +10,58 @@ internal static class SavedInput
     /// unless an active alert needs its history.</summary>
     private const int MaxPastRuns = 100;
 
-    /// <summary>Returns the values of stateful recording rules for the state file; empty if no alert is
-    /// active.</summary>
-    public static IEnumerable<SavedSample> GetSavedSamples(this ClusterRuleEvaluator evaluator)
+    extension(ClusterRuleEvaluator evaluator)
     {
-        if (evaluator.Active.Count == 0)
+        /// <summary>Returns the values of stateful recording rules for the state file; empty if no alert is
+        /// active.</summary>
+        public IEnumerable<SavedSample> GetSavedSamples()
         {
-            yield break;
-        }
-        foreach (var metric in evaluator.Rules.SelfReferencing)
-        {
-            foreach (var series in evaluator.Store.Find(metric))
+            if (evaluator.Active.Count == 0)
             {
-                if (series.At(evaluator.Store.Times.Last) is { } value && double.IsFinite(value))
+                yield break;
+            }
+            foreach (var metric in evaluator.Rules.SelfReferencing)
+            {
+                foreach (var series in evaluator.Store.Find(metric))
                 {
-                    yield return new(metric, series.Labels.Pairs.ToDictionary(), value);
+                    if (series.At(evaluator.Store.Times.Last) is { } value && double.IsFinite(value))
+                    {
+                        yield return new(metric, series.Labels.Pairs.ToDictionary(), value);
+                    }
                 }
             }
         }
-    }
 
-    /// <summary>Returns the sample history for the state file: that of the forecasts, and more if an alert is active.
-    /// With this history, a restart looks to the rules like a few failed scrapes.</summary>
-    public static IEnumerable<SavedSeries> GetSavedSeries(this ClusterRuleEvaluator evaluator)
-    {
-        var rules = FindRulesOfActiveAlerts(evaluator);
-        var withHistory = rules
-            .SelectMany(rule => rule.Reads)
-            .Where(read => read.NeedsHistory)
-            .Select(read => read.Metric)
-            .Concat(evaluator.Rules.DailyMetrics)
-            .ToHashSet();
-        var recent = rules.Count == 0 ? [] : evaluator.Rules.LongLookbackMetrics;
-        foreach (var metric in rules.SelectMany(rule => rule.Metrics).Union(recent).Union(withHistory))
+        /// <summary>Returns the sample history for the state file: that of the forecasts, and more if an alert is
+        /// active. With this history, a restart looks to the rules like a few failed scrapes.</summary>
+        public IEnumerable<SavedSeries> GetSavedSeries()
         {
-            foreach (var series in evaluator.Store.Find(metric))
+            var rules = FindRulesOfActiveAlerts(evaluator);
+            var withHistory = rules
+                .SelectMany(rule => rule.Reads)
+                .Where(read => read.NeedsHistory)
+                .Select(read => read.Metric)
+                .Concat(evaluator.Rules.DailyMetrics)
+                .ToHashSet();
+            var recent = rules.Count == 0 ? [] : evaluator.Rules.LongLookbackMetrics;
+            foreach (var metric in rules.SelectMany(rule => rule.Metrics).Union(recent).Union(withHistory))
             {
-                var saved = SavedSeries.Create(metric, series, evaluator.Store.Times);
-                yield return saved.Runs.Length <= MaxPastRuns || withHistory.Contains(metric) ? saved : saved.Latest();
+                foreach (var series in evaluator.Store.Find(metric))
+                {
+                    var saved = SavedSeries.Create(metric, series, evaluator.Store.Times);
+                    yield return saved.Runs.Length <= MaxPastRuns || withHistory.Contains(metric)
+                        ? saved
+                        : saved.Latest();
+                }
             }
         }
-    }
 
-    public static void RestoreSample(this ClusterRuleEvaluator evaluator, SavedSample saved, int sample)
-    {
-        if (evaluator.Rules.SelfReferencing.Contains(saved.Metric))
+        public void RestoreSample(SavedSample saved, int sample)
         {
-            evaluator.Store.Add(saved.Metric, evaluator.InternLabels([.. saved.Labels]), sample, saved.Value);
+            if (evaluator.Rules.SelfReferencing.Contains(saved.Metric))
+            {
+                evaluator.Store.Add(saved.Metric, evaluator.InternLabels([.. saved.Labels]), sample, saved.Value);
+            }
         }
     }
 

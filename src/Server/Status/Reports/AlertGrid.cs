@@ -21,10 +21,13 @@ internal static class AlertGrid
             ShowsRemovedRows = true,
         };
 
-    public static bool Is(this AlertDocument listed, Alert alert) =>
-        alert.SentLabels.All(label =>
-            listed.Labels.Any(other => (other.Name, other.Value) == (label.Key, label.Value))
-        );
+    extension(AlertDocument listed)
+    {
+        public bool Is(Alert alert) =>
+            alert.SentLabels.All(label =>
+                listed.Labels.Any(other => (other.Name, other.Value) == (label.Key, label.Value))
+            );
+    }
 
     private static bool IsAboutSubject(LabelDocument label) =>
         label.Name is not ("alertname" or "cluster" or "cubefs_cluster" or "condition" or "severity" or "ticket");
