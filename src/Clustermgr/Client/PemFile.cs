@@ -121,8 +121,8 @@ public static partial class PemFile
         {
             return (text, file.IsWorldReadable);
         }
-        // DER and PKCS#12 files start with an ASN.1 SEQUENCE tag (0x30, '0') and a long-form length.
-        var isBinary = text is ['0', > '\x80' and < '\x85', ..];
+        // DER and PKCS#12 files start with an ASN.1 SEQUENCE tag (0x30, '0') and a long-form length, which is no UTF-8.
+        var isBinary = text is ['0', FileText.Invalid, ..];
         throw new InvalidDataException(
             isBinary
                 ? $"{Quoted.From(path)} is a DER or PKCS#12 file, not PEM; convert it with openssl x509 or openssl "

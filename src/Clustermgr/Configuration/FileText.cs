@@ -7,7 +7,7 @@ public readonly record struct FileText(string? Text, string Problem, bool IsWorl
     public const string Denied = "permission denied";
 
     /// <summary>Stands for invalid bytes. Unlike U+FFFD, no text contains it.</summary>
-    private const char Invalid = '\uFFFF';
+    internal const char Invalid = '\uFFFF';
 
     private static readonly Encoding Utf8 = Encoding.GetEncoding(
         "utf-8",

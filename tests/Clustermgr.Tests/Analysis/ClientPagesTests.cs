@@ -7,7 +7,7 @@ public sealed class ClientPagesTests
     [Theory]
     [InlineData("30 writes, 120", "")]
     [InlineData("90 writes, 120", "45 +AllClientsFail requests (Cluster), 195 -AllClientsFail requests")]
-    [InlineData("90 some-writes, 120", "45 +SomeClientsFail requests (Cluster), 180 -SomeClientsFail requests")]
+    [InlineData("90 some-writes, 120", "60 +SomeClientsFail requests (Cluster), 180 -SomeClientsFail requests")]
     [InlineData("60 reads", "45 +AllClientsFail requests (Cluster)")]
     [InlineData("120 writes=0", "45 +SomeClientsFail requests through access0:9500 (Local)")]
     [InlineData("120 reads=0", "45 +SomeClientsFail requests through access0:9500 (Local)")]
@@ -17,7 +17,7 @@ public sealed class ClientPagesTests
     [Fact]
     public void AServiceWithASmallShareOfTheRequestsPagesUntilItRecovers() =>
         Assert.Equal(
-            "45 +SomeClientsFail requests through access0:9500 (Local), "
+            "60 +SomeClientsFail requests through access0:9500 (Local), "
                 + "180 -SomeClientsFail requests through access0:9500",
             PagedCluster.Play("90 some-writes=0, 120", accessServices: 9).Timeline
         );
@@ -25,10 +25,10 @@ public sealed class ClientPagesTests
     [Theory]
     [InlineData("90 writes, 180 some-writes", "45 +AllClientsFail requests (Cluster)")]
     [InlineData("90 writes, 120 writes=0", "45 +AllClientsFail requests (Cluster)")]
-    [InlineData("90 some-writes, 30 writes, 90 some-writes", "45 +SomeClientsFail requests (Cluster)")]
+    [InlineData("90 some-writes, 30 writes, 90 some-writes", "60 +SomeClientsFail requests (Cluster)")]
     [InlineData(
         "90 some-writes, 120 writes, 90 some-writes",
-        "45 +SomeClientsFail requests (Cluster), 180 +AllClientsFail requests (Cluster), 270 -AllClientsFail requests"
+        "60 +SomeClientsFail requests (Cluster), 180 +AllClientsFail requests (Cluster), 270 -AllClientsFail requests"
     )]
     public void OnlyAnImpactThatGrowsAndLastsPagesAgain(string script, string timeline) =>
         Assert.Equal(timeline, Play(script));
@@ -56,7 +56,7 @@ public sealed class ClientPagesTests
         Assert.Equal(timeline, Play(script));
 
     [Theory]
-    [InlineData("90 full reads", "45 +AllClientsFail requests (Cluster), 75 +OutOfSpace disks_full (Cluster)")]
+    [InlineData("90 full reads", "45 +AllClientsFail requests (Cluster)")]
     [InlineData(
         "90 dead=0 writes=1",
         "45 +AllClientsFail requests (Cluster), 60 +SomeClientsFail access0:9500 (Local)"

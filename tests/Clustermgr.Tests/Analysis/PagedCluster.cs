@@ -11,7 +11,7 @@ namespace Clustermgr.Tests.Analysis;
 internal sealed class PagedCluster
 {
     private const int Round = 15,
-        WarmUp = 90;
+        WarmUp = 180;
 
     private static readonly DiskReading[] Disks =
     [
@@ -75,7 +75,7 @@ internal sealed class PagedCluster
 
     private DateTimeOffset Now => Start.AddSeconds(_seconds + WarmUp);
 
-    /// <summary>Plays the script after 90 healthy seconds.</summary>
+    /// <summary>Plays the script after three healthy minutes.</summary>
     public static PagedCluster Play(string script, int accessServices = 0, ExporterRole? role = null)
     {
         var cluster = new PagedCluster(accessServices, role ?? new CentralExporter());

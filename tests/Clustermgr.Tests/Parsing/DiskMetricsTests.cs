@@ -82,7 +82,7 @@ public sealed class DiskMetricsTests
     [InlineData("""blobstore_blobnode_data_inspect{disk_id="7""")]
     [InlineData("<html>")]
     public async Task LinesOfAnotherClusterAndMalformedLinesAreSkipped(string line) =>
-        Assert.Empty(await ParseAsync(line + "\n"));
+        Assert.Empty(await ParseAsync(line + "\ngo_goroutines 7\n"));
 
     [Fact]
     public Task AResponseWithTooLongALineIsRejected() =>

@@ -94,7 +94,7 @@ public sealed class RecordedAnswersTests : ClientTestBase
                         (string)disk["rack"]!,
                         (bool)disk["readonly"]!
                     )),
-                page.Disks
+                page.Disks.Select(disk => disk with { CreatedAt = null, ChangedAt = null })
             );
             var counted = DiskBatchParser.ParseWithChunks(list.Utf8, out reason);
             Assert.True(counted is not null, $"{list.File}: {reason}");

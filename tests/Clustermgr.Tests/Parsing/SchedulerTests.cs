@@ -47,7 +47,7 @@ public sealed class SchedulerTests : ClientTestBase
             answer.Value!.Tasks.Select(task => task with { TriesByMinute = null })
         );
         var forwarded = await StatsOfAsync(BodyOf("the same through a follower (forwarded)"));
-        Assert.Equal(answer.Value.Tasks, forwarded.Value!.Tasks);
+        Assert.Equivalent(answer.Value.Tasks, forwarded.Value!.Tasks, strict: true);
     }
 
     [Fact]

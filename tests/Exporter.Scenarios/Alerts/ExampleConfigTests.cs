@@ -96,7 +96,7 @@ public sealed partial class ExampleConfigTests
     {
         var ours = AlertFiles.Yaml(Alertmanager).Map("route").List("routes").Cast<YamlMappingNode>().Single();
 
-        Assert.Equal(["alertname", "cluster", "rehearsal"], ours.Words("group_by"));
+        Assert.Equal(["alertname", "cluster", "ticket", "rehearsal"], ours.Words("group_by"));
         Assert.All(ours.List("routes").Cast<YamlMappingNode>(), route => Assert.Empty(route.Words("group_by")));
     }
 

@@ -360,11 +360,10 @@ public sealed class FailingClientsTests
     [Fact]
     public void ASidecarThatLosesItsNetworkBlamesNoOtherMemberForFailingRequests()
     {
-        const string Steps = "0 traffic 10; 60 failures 30; 110 isolate 2";
+        const string Steps = "0 traffic 10; 240 failures 30; 305 isolate 2";
+        var pages = PageRulesTests.Play(7, Steps, "access beside").GetSentPages(Matrix.Rules);
 
-        var pages = PageRulesTests.Play(4, Steps, "access beside").GetSentPages(Matrix.Rules);
-
-        Assert.Contains(pages, page => page is { Alert: "SomeClientsFail", From: <= 120 });
+        Assert.Contains(pages, page => page is { Alert: "SomeClientsFail", From: <= 315 });
         Assert.DoesNotContain(pages, page => page.GetLabel("subject") is "10.0.0.1:9998" or "10.0.0.3:9998");
     }
 

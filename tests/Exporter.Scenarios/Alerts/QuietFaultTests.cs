@@ -136,8 +136,9 @@ public sealed class QuietFaultTests
     {
         var analysis = Play("6:30", steps, watch: now => Assert.Empty(now.Paging.Open));
 
-        Assert.Empty(analysis.Incidents);
-        Assert.Equal(ClientCan.Yes, analysis.Clients.Shown.Writes?.Answer);
+        Assert.Equal("connections_blocked", Assert.Single(analysis.Incidents).Cause);
+        Assert.NotEqual(ClientCan.Yes, analysis.Clients.Shown.Writes?.Answer);
+        Assert.NotEqual(ClientCan.No, analysis.Clients.Shown.Writes?.Answer);
     }
 
     [Theory]

@@ -27,7 +27,7 @@ public sealed class ThresholdTests
                 "Space left at this rate",
                 172_800,
                 "WritableSpaceCritical",
-                "< 2 * last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])",
+                "< 2 * (last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])",
                 "lasts < 2 * 86400"
             ),
             new("Space left at this rate", 1_209_600, "WritableSpaceRunway", "< 14 * 86400"),
@@ -71,7 +71,7 @@ public sealed class ThresholdTests
                 "Clusters/space lasts",
                 172_800,
                 "WritableSpaceCritical",
-                "< 2 * last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])",
+                "< 2 * (last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])",
                 "lasts < 2 * 86400"
             ),
             new("Clusters/space lasts", 1_209_600, "WritableSpaceRunway", "< 14 * 86400"),

@@ -87,7 +87,7 @@ public sealed class FailingSidecarTests
     [Theory]
     [InlineData(3, "20 alertmanager lossy; 40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
     [InlineData(3, "learner; 40 sidecar 3 poweroff; 40 sidecar 4 poweroff; 90 disk 5 broken", "DiskBroken MemberFault")]
-    [InlineData(3, "loopback-access; 40 service ACCESS off z0", "AllClientsFail")]
+    [InlineData(3, "loopback-access; 40 service ACCESS off z0", "SomeClientsFail")]
     // The page of a sidecar with a clock eight hours ahead must expire when its host dies.
     [InlineData(
         13,

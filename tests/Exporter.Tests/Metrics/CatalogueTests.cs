@@ -10,6 +10,7 @@ public sealed class CatalogueTests
     [
         "clustermgr_member_duplicate_info",
         "clustermgr_answer_cuts",
+        "clustermgr_page_impact",
         "clustermgr_disk_health_info",
         "clustermgr_shardnode_disk_info",
         "clustermgr_volume_unlocking_info",
@@ -72,6 +73,7 @@ public sealed class CatalogueTests
                         or "clustermgr_incident"
                         or "clustermgr_page"
                         or "clustermgr_page_info"
+                        or "clustermgr_page_impact"
                         or "clustermgr_ticket"
                         or "clustermgr_client_requests_total"
                         or "clustermgr_access_state_info"

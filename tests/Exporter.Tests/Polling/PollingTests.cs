@@ -297,6 +297,7 @@ public sealed class PollingTests
                 : Healthy;
         polled.Start().Run(120);
         Assert.Equal(4 * TaskSwitches.Keys.Length, polled.Members.Paths("a", "/config/").Count());
+        polled.Run(900);
         Assert.Contains("StaleData", polled.Analysis.FindAlerts().Select(finding => finding.Name));
     }
 

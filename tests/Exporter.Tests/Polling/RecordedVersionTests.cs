@@ -53,9 +53,15 @@ public sealed class RecordedVersionTests
         HttpResponseMessage Answer(Uri url)
         {
             var now = (clock.GetUtcNow() - start).TotalSeconds;
-            var answer = recording
-                .Answers.Where(one => one.T <= now && one.Path == url.PathAndQuery)
-                .LastOrDefault(one => one.Member == url.Authority || (url.Port == 21001 && one.Path != "/stat"));
+            var answers = recording
+                .Answers.Where(one =>
+                    one.Path == url.PathAndQuery
+                    && (one.Member == url.Authority || (url.Port == 21001 && one.Path != "/stat"))
+                )
+                .ToList();
+
+            // The first sample lacks the metrics of two blobnodes.
+            var answer = answers.LastOrDefault(one => one.T <= now) ?? answers.Find(one => one.Path == "/metrics");
             return answer is { Status: { } status }
                 ? new((HttpStatusCode)status) { Content = new StringContent(answer.Body!) }
                 : throw new HttpRequestException(

@@ -25,7 +25,7 @@ public sealed class ApiTests
             (first.GetProperty("verdict").GetString(), first.GetProperty("words").GetString())
         );
         Assert.Equal(
-            "runbooks#clustermgrtaskswitchineffective",
+            "runbooks#clustermgrserviceoffline",
             first.GetProperty("findings")[0].GetProperty("runbook").GetString()
         );
         Assert.Equal(

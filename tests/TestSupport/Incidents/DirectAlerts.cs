@@ -3,14 +3,13 @@ namespace ClustermgrExporter.Tests.Support;
 /// <summary>The alerts that an exporter sends to Alertmanager itself during an incident.</summary>
 internal static class DirectAlerts
 {
+    private const string Url = "http://exporter:19998";
+
     /// <summary>Returns the first message of each alert, by its short name.</summary>
     public static Dictionary<string, AlertMessage> Play(AlertIncident incident)
     {
         var rules = BuiltInRules.SelectClusterRules(BuiltInRules.LoadShipped());
-        var evaluator = new ClusterRuleEvaluator(rules, new(), null)
-        {
-            Site = SiteGlobals.Create(null, new("http://exporter:19998/")),
-        };
+        var evaluator = new ClusterRuleEvaluator(rules, new(), null) { Site = SiteGlobals.Create(null, new(Url)) };
         var config = new AlertingConfig { Alertmanagers = [] };
         var sent = new Dictionary<string, AlertMessage>();
         IncidentRun.Play(incident, incident.Watching, watch: (time, analysis) =>
@@ -19,6 +18,7 @@ internal static class DirectAlerts
             var wall = analysis.Snapshot.WallClockAt;
             var at = evaluator.CreateInstant(sample, wall);
 
+            evaluator.Store.Add(ExporterSeries.UrlInfo, evaluator.Store.Labels.Intern([new("url", Url)]), sample, 1);
             evaluator.Evaluate(analysis, sample, wall);
             foreach (var alert in evaluator.Active)
             {

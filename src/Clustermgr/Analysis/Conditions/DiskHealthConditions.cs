@@ -142,6 +142,7 @@ internal static class DiskHealthConditions
         return ConditionKind.DiskBroken.Decide(
             witnessed.Count > 0
                 || analysis.Health.Unidentified.Any()
+                || !snapshot.BrokenShardnodeDisks.IsEmpty
                 || DiskFacts.GetUnlistedRepairs(analysis).Any()
                 || broken.Sum(row => (double)row.Disks) > waitingHung,
             isKnown: analysis.Statistics is not null && disks.ReadAt is not null && open.Count == 0,

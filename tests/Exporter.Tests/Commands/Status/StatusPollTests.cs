@@ -41,7 +41,7 @@ public sealed class StatusPollTests
     }
 
     [Fact]
-    public void HungDiskReadsTimeOutAndRaiseStaleData()
+    public void HungDiskReadsTimeOutAndWithdrawTheAllClear()
     {
         var members = _fixture.Scripted(
             (members, _, path, ct) => path.StartsWith("/disk/", StringComparison.Ordinal) ? members.HangAsync(ct) : null
@@ -50,11 +50,7 @@ public sealed class StatusPollTests
             _fixture.Judge(_ => members, PollingFixture.Cluster("prod", "abc")),
             TerminalFormat.Pipe
         );
-        Assert.StartsWith(
-            "prod: no incident, but 1 ticket firing\n  ticket  StaleData  Reads of disks fail.",
-            output,
-            StringComparison.Ordinal
-        );
+        Assert.StartsWith("prod: cannot tell, disks could not be read in time", output, StringComparison.Ordinal);
         Assert.Equal(15, _fixture.Took.TotalSeconds, 1);
         Assert.Empty(_fixture.Log.Lines);
     }

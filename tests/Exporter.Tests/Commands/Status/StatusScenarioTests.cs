@@ -102,7 +102,7 @@ public sealed class StatusScenarioTests
     /// <summary>A leader occasionally reports healthy peers as inactive for about a second.</summary>
     [Theory]
     [InlineData(1, "TaskSwitchIneffective")]
-    [InlineData(int.MaxValue, "TaskSwitchIneffective PeerNotReplicating PeerNotReplicating")]
+    [InlineData(int.MaxValue, "PeerNotReplicating PeerNotReplicating TaskSwitchIneffective")]
     public void StatusReportsInactivePeersOnlyIfTheyStayInactive(int answers, string expected)
     {
         var fixture = new StatusCliFixture();
