@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Clustermgr.Formatting;
+using static Clustermgr.Analysis.Conditions.TicketCommand;
 using Role = Clustermgr.Analysis.Conditions.ConditionRole;
 
 namespace Clustermgr.Analysis.Conditions;
@@ -14,32 +15,31 @@ public sealed class ConditionKind
     public static readonly ConditionKind QuorumLost = new() { IsAlwaysExported = true };
     public static readonly ConditionKind NoLeader = new() { IsAlwaysExported = true };
     public static readonly ConditionKind NoQuorumMargin = new() { IsAlwaysExported = true };
-    public static readonly ConditionKind TwoVoters = new() { Ticket = new("30m") };
+    public static readonly ConditionKind TwoVoters = new(ticket: new("30m"));
     public static readonly ConditionKind TwoLeadersInOneTerm = new() { IsAlwaysExported = true };
     public static readonly ConditionKind LeaderDisagreement = new() { IsAlwaysExported = true };
-    public static readonly ConditionKind VoterMismatch = new(Role.Informational)
+    public static readonly ConditionKind VoterMismatch = new(Role.Informational, new("30m"))
     {
         IsAlwaysExported = true,
-        Ticket = new("30m"),
     };
     public static readonly ConditionKind LeaderNotListed = new();
     public static readonly ConditionKind TermChurn = new();
 
     // Members and peers
-    public static readonly ConditionKind MemberDown = new() { IsAlwaysExported = true, Ticket = new("5m") };
+    public static readonly ConditionKind MemberDown = new(ticket: new("5m")) { IsAlwaysExported = true };
     public static readonly ConditionKind MemberHangs = new();
-    public static readonly ConditionKind MemberForwarding = new(Role.Informational) { Ticket = new("5m") };
-    public static readonly ConditionKind MemberAuthRefused = new(Role.Informational) { Ticket = new("5m") };
-    public static readonly ConditionKind SidecarDown = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind MemberForwarding = new(Role.Informational, new("5m"));
+    public static readonly ConditionKind MemberAuthRefused = new(Role.Informational, new("5m"));
+    public static readonly ConditionKind SidecarDown = new(Role.Informational, new("5m"));
     public static readonly ConditionKind MemberIsolated = new();
     public static readonly ConditionKind ApplyStalled = new();
-    public static readonly ConditionKind ReadOnlyMember = new() { Ticket = new("10m") };
-    public static readonly ConditionKind MemberDiffers = new() { Ticket = new("1h") };
+    public static readonly ConditionKind ReadOnlyMember = new(ticket: new("10m"));
+    public static readonly ConditionKind MemberDiffers = new(ticket: new("1h"));
     public static readonly ConditionKind TransferStuck = new();
     public static readonly ConditionKind CommitWentBack = new();
     public static readonly ConditionKind HeartbeatsWait = new(Role.Auxiliary);
     public static readonly ConditionKind PeerNotReplicating = new();
-    public static readonly ConditionKind PeerSnapshot = new() { Ticket = new("10m") };
+    public static readonly ConditionKind PeerSnapshot = new(ticket: new("10m"));
     public static readonly ConditionKind LearnerStuck = new(Role.Informational);
     public static readonly ConditionKind PeerAway = new(Role.Auxiliary);
     public static readonly ConditionKind PeerLagging = new();
@@ -53,46 +53,34 @@ public sealed class ConditionKind
     public static readonly ConditionKind MemberUncounted = new() { IsFindingWithoutAlert = true };
     public static readonly ConditionKind ClientRefused = new(Role.Auxiliary);
     public static readonly ConditionKind CanaryCannotWrite = new(Role.Auxiliary);
-    public static readonly ConditionKind CanaryProvesNothing = new(Role.Informational) { Ticket = new("5m") };
-    public static readonly ConditionKind CanaryPathRefused = new(Role.Informational) { Ticket = new("5m") };
-    public static readonly ConditionKind CodeModeNotLoaded = new(Role.Informational)
-    {
-        Ticket = new("15m", Bridges: "2m"),
-    };
-    public static readonly ConditionKind DeletionsFail = new() { Ticket = new("5m", Bridges: "3m") };
+    public static readonly ConditionKind CanaryProvesNothing = new(Role.Informational, new("5m"));
+    public static readonly ConditionKind CanaryPathRefused = new(Role.Informational, new("5m"));
+    public static readonly ConditionKind CodeModeNotLoaded = new(Role.Informational, new("15m", Bridges: "2m"));
+    public static readonly ConditionKind DeletionsFail = new(ticket: new("5m", Bridges: "3m"));
     public static readonly ConditionKind AccessUnresponsive = new() { IsFindingWithoutAlert = true };
-    public static readonly ConditionKind AccessNotMeasured = new(Role.Informational)
-    {
-        Ticket = new("18m", Bridges: "1m"),
-    };
-    public static readonly ConditionKind ShardRequestsFail = new() { Ticket = new("5m", Bridges: "2m") };
-    public static readonly ConditionKind WritesIncomplete = new() { Ticket = new("10m") };
+    public static readonly ConditionKind AccessNotMeasured = new(Role.Informational, new("18m", Bridges: "1m"));
+    public static readonly ConditionKind ShardRequestsFail = new(ticket: new("5m", Bridges: "2m"));
+    public static readonly ConditionKind WritesIncomplete = new(ticket: new("10m"));
     public static readonly ConditionKind NoBlobnodeAnswers = new() { IsFindingWithoutAlert = true };
     public static readonly ConditionKind ProxiesDown = new();
     public static readonly ConditionKind ServiceOffline = new();
-    public static readonly ConditionKind BlobnodeDown = new() { Ticket = new("10m", KeepFiringFor: "2m") };
+    public static readonly ConditionKind BlobnodeDown = new(ticket: new("10m", KeepFiringFor: "2m"));
 
     /// <summary>Needs no delay: the outages have already been watched for 22 minutes.</summary>
-    public static readonly ConditionKind ProcessKeepsFailing = new(Role.Informational) { Ticket = new("0s") };
-    public static readonly ConditionKind SlowProcess = new() { Ticket = new("5m", Bridges: "1m") };
-    public static readonly ConditionKind ConnectionsBlocked = new() { Ticket = new("5m", Bridges: "2m") };
+    public static readonly ConditionKind ProcessKeepsFailing = new(Role.Informational, new("0s"));
+    public static readonly ConditionKind SlowProcess = new(ticket: new("5m", Bridges: "1m"));
+    public static readonly ConditionKind ConnectionsBlocked = new(ticket: new("5m", Bridges: "2m"));
     public static readonly ConditionKind StaleData = new(Role.Informational);
 
     // Volumes and space
     public static readonly ConditionKind NoAllocatableVolumes = new();
-    public static readonly ConditionKind NoIdleVolumes = new(Role.Informational) { Ticket = new("5m") };
-    public static readonly ConditionKind NoVolumes = new() { Ticket = new("30m") };
-    public static readonly ConditionKind VolumesStuckUnlocking = new() { Ticket = new("1h") };
+    public static readonly ConditionKind NoIdleVolumes = new(Role.Informational, new("5m"));
+    public static readonly ConditionKind NoVolumes = new(ticket: new("30m"));
+    public static readonly ConditionKind VolumesStuckUnlocking = new(ticket: new("1h"));
     public static readonly ConditionKind VolumeAtRisk = new();
-    public static readonly ConditionKind VolumeOneLossLeft = new()
-    {
-        Ticket = new("15m", Command: TicketCommand.ShowVolumes),
-    };
+    public static readonly ConditionKind VolumeOneLossLeft = new(ticket: new("15m", Command: ShowVolumes));
     public static readonly ConditionKind RiskHigh = new(Role.Auxiliary) { IsAlwaysExported = true };
-    public static readonly ConditionKind HostShortOfChunks = new()
-    {
-        Ticket = new("15m", Command: TicketCommand.ShowVolumes),
-    };
+    public static readonly ConditionKind HostShortOfChunks = new(ticket: new("15m", Command: ShowVolumes));
     public static readonly ConditionKind WritableSpaceCritical = new();
     public static readonly ConditionKind WritableSpaceRunway = new();
     public static readonly ConditionKind IdcBottleneck = new();
@@ -105,51 +93,39 @@ public sealed class ConditionKind
     public static readonly ConditionKind DiskBroken = new();
     public static readonly ConditionKind DiskHung = new();
     public static readonly ConditionKind DiskSuspect = new() { IsFindingWithoutAlert = true };
-    public static readonly ConditionKind DiskCorrupt = new()
-    {
-        Ticket = new("0s", KeepFiringFor: "5m", Command: TicketCommand.ShowDisk),
-    };
-    public static readonly ConditionKind DiskSlow = new() { Ticket = new("5m", KeepFiringFor: "5m") };
+    public static readonly ConditionKind DiskCorrupt = new(ticket: new("0s", KeepFiringFor: "5m", Command: ShowDisk));
+    public static readonly ConditionKind DiskSlow = new(ticket: new("5m", KeepFiringFor: "5m"));
 
     /// <summary>Keeps the incident of a failed disk open until the repair has finished.</summary>
     public static readonly ConditionKind DiskRepairing = new() { IsFindingWithoutAlert = true };
-    public static readonly ConditionKind DisksSilent = new() { Ticket = new("1h", KeepFiringFor: "6m") };
-    public static readonly ConditionKind DiskNotReplaced = new(Role.Informational)
-    {
-        Ticket = new("3d", Command: TicketCommand.ShowDisk),
-    };
-    public static readonly ConditionKind UnitsLeftBehind = new()
-    {
-        Ticket = new("15m", Command: TicketCommand.ShowDisk),
-    };
-    public static readonly ConditionKind NoSpareDisk = new(Role.Informational) { Ticket = new("15m") };
+    public static readonly ConditionKind DisksSilent = new(ticket: new("1h", KeepFiringFor: "6m"));
+    public static readonly ConditionKind DiskNotReplaced = new(Role.Informational, new("3d", Command: ShowDisk));
+    public static readonly ConditionKind UnitsLeftBehind = new(ticket: new("15m", Command: ShowDisk));
+    public static readonly ConditionKind NoSpareDisk = new(Role.Informational, new("15m"));
     public static readonly ConditionKind RepairHasNoTarget = new();
     public static readonly ConditionKind RepairLacksHost = new();
-    public static readonly ConditionKind RepairReserveLow = new() { Ticket = new("1h") };
+    public static readonly ConditionKind RepairReserveLow = new(ticket: new("1h"));
 
     // Tasks
-    public static readonly ConditionKind SchedulerLeaderDown = new() { Ticket = new("2m", KeepFiringFor: "90s") };
-    public static readonly ConditionKind SchedulerAuthRefused = new(Role.Informational) { Ticket = new("5m") };
+    public static readonly ConditionKind SchedulerLeaderDown = new(ticket: new("2m", KeepFiringFor: "90s"));
+    public static readonly ConditionKind SchedulerAuthRefused = new(Role.Informational, new("5m"));
     public static readonly ConditionKind RepairStalled = new();
     public static readonly ConditionKind DropStalled = new();
-    public static readonly ConditionKind BlobMayBeLost = new(Role.Informational) { Ticket = new("1m") };
+    public static readonly ConditionKind BlobMayBeLost = new(Role.Informational, new("1m"));
     public static readonly ConditionKind RepairOffWithBrokenDisks = new();
-    public static readonly ConditionKind TaskSwitchIneffective = new(Role.Informational)
-    {
-        Ticket = new("10m", Command: TicketCommand.ListTasks),
-    };
-    public static readonly ConditionKind TaskSwitchUnexpected = new(Role.Informational)
-    {
-        Ticket = new("15m", Command: TicketCommand.SetTaskAsExpected),
-    };
-    public static readonly ConditionKind TaskSwitchOff = new(Role.Informational)
-    {
-        Ticket = new("24h", Command: TicketCommand.EnableTask),
-    };
+    public static readonly ConditionKind TaskSwitchIneffective = new(
+        Role.Informational,
+        new("10m", Command: ListTasks)
+    );
+    public static readonly ConditionKind TaskSwitchUnexpected = new(
+        Role.Informational,
+        new("15m", Command: SetTaskAsExpected)
+    );
+    public static readonly ConditionKind TaskSwitchOff = new(Role.Informational, new("24h", Command: EnableTask));
 
-    private ConditionKind(Role role = Role.Symptom, [CallerMemberName] string alert = "")
+    private ConditionKind(Role role = Role.Symptom, TicketSettings? ticket = null, [CallerMemberName] string alert = "")
     {
-        (ShortName, Name, Role) = (alert, LabelNames.ToSnakeCase(alert), role);
+        (ShortName, Name, Role, Ticket) = (alert, LabelNames.ToSnakeCase(alert), role, ticket);
         No = new(this, Subject.Cluster, ConditionState.No);
         Unknown = new(this, Subject.Cluster, ConditionState.Unknown);
         ByName.Add(Name, this);
@@ -170,7 +146,7 @@ public sealed class ConditionKind
     public bool IsAlwaysExported { get; private init; }
 
     /// <summary>Null if the condition has no ticket, or if a rule in tickets.yaml decides it.</summary>
-    public TicketSettings? Ticket { get; private init; }
+    public TicketSettings? Ticket { get; }
 
     /// <summary>Whether a cluster is not healthy while this holds, even if no alert is pending or firing.</summary>
     public bool IsFindingWithoutAlert { get; private init; }
