@@ -390,6 +390,19 @@ local repair = d.row('Repair', id=14, panels=[
     noValue: p.noneOrUnknown,
     overrides: [p.matching('/disk_drop/', [p.dashed])],
   },
+  p.graph('Speed of tasks', id=61, w=12, h=8) {
+    help: 'Bytes that each task moves per second. Normal: 0, unless a disk is repaired or dropped, or balance is on.',
+    queries: [p.query(q.taskSpeed, '{{task}}')],
+    unit: 'binBps',
+    noValue: 'not known: no scheduler answers',
+  },
+  p.graph('Backlog in Kafka', id=62, w=12, h=8) {
+    help: 'Messages of each topic that the schedulers have not handled yet. Normal: near 0 for shard repairs. Deletions
+      wait 72 hours by default, so a large backlog of them is normal.',
+    queries: [p.query(q.kafkaBacklog, '{{topic}}')],
+    unit: 'short',
+    noValue: 'not known: no scheduler answers',
+  },
   p.graph('Waiting jobs', id=20, w=8, h=8) {
     help: 'Unfinished jobs of repairs and drops, over all disks. Rising for hours: alert RepairQueueGrows. Normal:
       falling to 0.',
@@ -540,6 +553,25 @@ local requests = d.row('Requests of clients (needs access or a canary in the con
     queries: [p.query(q.failedShare, '{{operation}}') { minStep: null }],
     unit: 'percentunit',
     softMax: 0.1,
+    noValue: 'not measured',
+  },
+  p.graph('Time of client requests', id=59, w=16, h=8) {
+    help: 'Median and 99th percentile over five minutes. From CubeFS v3.6.0, only the time on blobnodes counts. 5 s
+      means 5 s or more. Blank: too few requests, or none is timed. Alert: ClientsSlow. Normal: milliseconds for small
+      objects.',
+    queries: [
+      p.query(q.requestTime(0.5, 10), '{{operation}} median'),
+      p.query(q.requestTime(0.99, 100), '{{operation}} p99'),
+    ],
+    unit: 's',
+    noValue: 'not measured',
+    overrides: [p.matching('/p99/', [p.dashed])],
+  },
+  p.graph('Client deletions', id=60, w=8, h=8) {
+    help: 'Deletions of real clients. They count toward no page, and toward no availability. Normal: none failed.',
+    queries: [p.query(q.deletionRate, '{{result}}')],
+    unit: 'reqps',
+    softMax: 1,
     noValue: 'not measured',
   },
   p.graph('Time since a request worked', id=46, w=12, h=8) {

@@ -64,5 +64,6 @@ internal sealed record Difference(ServerVersion First = V32, ServerVersion Last 
 
     // Access services
     public static readonly Difference LimiterAnswers552 = new(Last: V350);
+    public static readonly Difference TimeOnBlobnodes = new(V36);
     public static readonly Difference HungKafkaFailsWrites = new(Master);
 }

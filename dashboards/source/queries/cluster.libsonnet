@@ -256,6 +256,8 @@ local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [tot
   sinceLastJob:
     'time() - max by (disk_id, task) (clustermgr_disk_migration_advanced_timestamp_seconds{cluster="$cluster"})',
   waitingJobs: 'max by (task) (%s)' % unfinished('clustermgr_task_migration_jobs'),
+  taskSpeed: 'max by (task) (rate(clustermgr_task_moved_bytes_total{cluster="$cluster"}[5m]))',
+  kafkaBacklog: 'max by (topic) (clustermgr_kafka_backlog_messages{cluster="$cluster"})',
   disksToRepair: |||
     max(
       sum without (idc, node_type, state) (clustermgr_disks{cluster="$cluster",state=~"broken|repairing"})
@@ -332,6 +334,13 @@ local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [tot
   local briefRate(counter) =
     'max by (operation) (sum without (result) (rate(%s[$__rate_interval]) or rate(%s[4m])))' % [counter, counter],
   failedShare: '%s\n/ (%s > 0)' % [briefRate(requests.failed), briefRate(requests.all)],
+  requestTime(quantile, minRequests): |||
+    max by (operation) (
+      histogram_quantile(%g, rate(clustermgr_client_request_duration_seconds_bucket{cluster="$cluster"}[5m]))
+      and increase(clustermgr_client_request_duration_seconds_count{cluster="$cluster"}[5m]) >= %d
+    )
+  ||| % [quantile, minRequests],
+  deletionRate: 'max by (result) (rate(clustermgr_client_deletions_total{cluster="$cluster"}[$__rate_interval]))',
   sinceCanarySuccess: |||
     time() - max by (host, endpoint) (clustermgr_canary_last_success_timestamp_seconds{cluster="$cluster"})
   |||,

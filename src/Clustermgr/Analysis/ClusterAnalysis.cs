@@ -187,4 +187,8 @@ public sealed class ClusterAnalysis
     /// <summary>The incident of a condition with a known cause, reduced to the condition's disk or host.</summary>
     public Incident? FindOwnIncident(Condition condition) =>
         FindIncident(condition) is { Fault: not null } incident ? incident.Narrow(condition.Subject) ?? incident : null;
+
+    /// <summary>Whether clients can write, but slowly.</summary>
+    public bool AreWritesSlow =>
+        Clients.Shown.Writes is { Answer: ClientCan.Yes, Obstacle: null } && Diagnosis.Holds(ConditionKind.ClientsSlow);
 }

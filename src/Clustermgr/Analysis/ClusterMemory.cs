@@ -6,6 +6,7 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Configuration;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis;
@@ -70,6 +71,10 @@ public sealed record ClusterMemory
         ImmutableDictionary<string, (RequestVerdict, RequestVerdict)>.Empty;
 
     public Traffic TotalRequests { get; init; }
+
+    public RequestCount TotalDeletions { get; init; }
+
+    public ClientLatency Latency { get; init; } = ClientLatency.None;
     public bool IsAnyVolumeUnreadable { get; init; }
 
     public PastIncident? Leading { get; init; }

@@ -55,6 +55,8 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             Requests = last.Clients.Requests.Window,
             Verdicts = last.Clients.Requests.Verdicts,
             TotalRequests = last.Clients.Requests.Total,
+            TotalDeletions = last.Clients.Requests.Deletions,
+            Latency = last.Clients.Requests.Latency,
             IsAnyVolumeUnreadable = last.Volumes.Risk.Worst?.Left < 0,
             BlobLostAt = last.Memory.BlobLostAt,
             Paging = last.Paging,

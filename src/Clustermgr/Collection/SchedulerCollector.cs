@@ -32,6 +32,7 @@ public sealed class SchedulerCollector(
     private ImmutableArray<Uri> _hosts = [];
     private ImmutableHashSet<string> _offline = [];
     private DateTimeOffset _notBefore;
+    private DateTimeOffset _workNotBefore;
     private int _failures;
 
     /// <summary>The outcome of each request of this round that has reached a running scheduler.</summary>
@@ -130,6 +131,7 @@ public sealed class SchedulerCollector(
                 var others = hosts.Where(other => other != host).Select(other => ReadAsync(connect(other), ct));
                 CountErrors([(host, reading), .. await Task.WhenAll(others)]);
                 Apply(client, reading, isForwarded: false, answer.At);
+                await ReadWorkAsync(client, ct);
                 return null;
             }
             if (answer.Value is null)
@@ -177,6 +179,25 @@ public sealed class SchedulerCollector(
         SchedulerReading? stats,
         CancellationToken ct
     ) => stats is { Tasks.IsEmpty: true } ? Complete(client, await client.GetMetricsAsync(ct)).Value : stats;
+
+    /// <summary>No verdict needs this answer, so a failure only leaves its series absent.</summary>
+    private async Task ReadWorkAsync(SchedulerClient leader, CancellationToken ct)
+    {
+        if (clock.Now < _workNotBefore)
+        {
+            return;
+        }
+        _workNotBefore = clock.Now + SchedulerWork.Interval;
+        if (Complete(leader, await leader.GetWorkAsync(ct)) is { Value: { } work, At: var at })
+        {
+            state.Apply(before =>
+                before with
+                {
+                    Scheduler = before.Scheduler with { Work = work with { ReadAt = at } },
+                }
+            );
+        }
+    }
 
     private void CountErrors(IEnumerable<(Uri? Host, SchedulerReading? Reading)> round)
     {
@@ -232,7 +253,8 @@ public sealed class SchedulerCollector(
     }
 
     /// <summary>Notifies the observers of a completed request, and stamps the response with monotonic time.</summary>
-    private Answer<SchedulerReading> Complete(SchedulerClient client, Answer<SchedulerReading> answer)
+    private Answer<T> Complete<T>(SchedulerClient client, Answer<T> answer)
+        where T : class
     {
         if (answer.Outcome == Outcome.Ok && answer.Took <= Latency.SlowAbove)
         {

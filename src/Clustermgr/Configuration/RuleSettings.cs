@@ -5,6 +5,18 @@ public sealed record RuleSettings(ImmutableArray<RuleChange> Changes)
 {
     public static readonly RuleSettings Default = new([]);
 
+    /// <summary>The threshold of ClientsSlow, which the analysis applies; null for its default.</summary>
+    public double? SlowWriteSeconds =>
+        double.TryParse(
+            Changes
+                .LastOrDefault(change => change is { Alert: "ClientsSlow" or "ClustermgrClientsSlow", Key: "seconds" })
+                ?.Value,
+            CultureInfo.InvariantCulture,
+            out var seconds
+        )
+            ? seconds
+            : null;
+
     public bool Equals(RuleSettings? other) => other is not null && Changes.SequenceEqual(other.Changes);
 
     public override int GetHashCode() => Changes.Length;

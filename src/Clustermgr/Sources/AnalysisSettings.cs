@@ -10,6 +10,9 @@ public sealed record AnalysisSettings : PollSettings
 
     public ExporterRole Role { get; init; } = new CentralExporter();
 
+    /// <summary>The threshold of ClientsSlow; null for its default.</summary>
+    public double? SlowWriteSeconds { get; init; }
+
     public string UnfoundMembers { get; init; } = "";
 
     /// <summary>Whether the members have the DNS names of Kubernetes pods.</summary>

@@ -116,6 +116,13 @@ public sealed record ClusterSnapshot
     /// <summary>The last listing, however old: its chunk counts go stale, but the paths and racks do not.</summary>
     public HostChunks? LastHostChunks { get; init; }
 
+    /// <summary>By the counters of the blobnodes; null if none has been read twice. An access service counts requests,
+    /// and a large one has hundreds of blobs.</summary>
+    public double? StoredBlobsPerSecond =>
+        DiskIo.Shards.Values.Any(host => host.Activity?.ShardsPerSecond is not null)
+            ? DiskIo.Shards.Values.Sum(host => host.Activity?.ShardsPerSecond) / WidestCodeMode?.Units
+            : null;
+
     /// <summary>Shardnode disks are numbered separately, so their IDs can collide with those of blobnode
     /// disks.</summary>
     public ImmutableArray<DiskReading> BrokenShardnodeDisks { get; init; } = [];

@@ -169,6 +169,11 @@ public static class SnapshotUpdates
                 snapshot = snapshot with { Scheduler = snapshot.Scheduler with { Errors = null } };
             }
 
+            if (IsStale(snapshot.Scheduler.Work?.ReadAt + SchedulerWork.Interval, settings.SchedulerInterval))
+            {
+                snapshot = snapshot with { Scheduler = snapshot.Scheduler with { Work = null } };
+            }
+
             return IsStale(snapshot.Scheduler.ReadAt, settings.SchedulerInterval)
                 ? snapshot with
                 {

@@ -326,6 +326,29 @@ internal static class UiMessages
 
     public static Message WritesFailSince(object time) => Of($"writes have failed since {time}");
 
+    public static Message RequestTime => Of($"Request time");
+
+    public static Message WriteTime => Of($"Time of writes");
+
+    public static Message ReadTime => Of($"Time of reads");
+
+    public static Message Median => Of($"median");
+
+    public static Message Percentile99 => Of($"99th percentile");
+
+    public static Message Percentiles(Message median, Message percentile99) =>
+        Of($"median {median}, p99 {percentile99}");
+
+    public static Message TimesOfRequests(Message writes, Message reads) => Of($"writes: {writes}; reads: {reads}");
+
+    public static Message TooFewRequests => Of($"unknown, too few requests");
+
+    public static Message ButSlow(Message answer) => Of($"{answer}, but slow");
+
+    public static Message RepairSpeed(string bytes) => Of($"repairs move {bytes} a second");
+
+    public static Message Backlog(string topics) => Of($"messages that wait in Kafka: {topics}");
+
     public static Message NoRequests => Of($"no requests");
 
     public static Message RequestRates(string writes, string reads) =>

@@ -8,6 +8,8 @@ internal readonly record struct Sample
 {
     // Each cluster keeps 360 samples. Nullable fields would nearly double their size, so the flags are packed together.
     private readonly (bool Term, bool Lag, bool Total, bool Writable, bool Used) _known;
+    private readonly (Half Median, Half P99) _writeSeconds,
+        _readSeconds;
     private readonly ulong _term,
         _lagEntries;
     private readonly long _utcTicks,
@@ -41,6 +43,19 @@ internal readonly record struct Sample
 
     public long? UsedBytes => _known.Used ? _usedBytes : null;
 
+    /// <summary>The time that the writes of the last five minutes took. Infinite above the last bucket.</summary>
+    public (double? Median, double? P99) WriteSeconds
+    {
+        get => Unpack(_writeSeconds);
+        private init => _writeSeconds = Pack(value);
+    }
+
+    public (double? Median, double? P99) ReadSeconds
+    {
+        get => Unpack(_readSeconds);
+        private init => _readSeconds = Pack(value);
+    }
+
     public bool KnowsTheSameAs(Sample other) => _known == other._known;
 
     public static Sample FromAnalysis(ClusterAnalysis analysis)
@@ -49,6 +64,7 @@ internal readonly record struct Sample
         var lag = analysis
             .Raft.Peers.Where(peer => peer is { IsLeader: false, IsVoter: true })
             .Max(peer => peer.LagEntries);
+        var recent = analysis.Clients.Requests.Latency.GetRecent(analysis.Snapshot.At);
         return new(
             DateTimeOffset.FromUnixTimeSeconds(analysis.Snapshot.At.ToUnixTimeSeconds()),
             Leadership.HighestTerm(analysis.Snapshot),
@@ -56,6 +72,20 @@ internal readonly record struct Sample
             space?.Total,
             space?.Writable,
             space?.Used
-        );
+        )
+        {
+            WriteSeconds = (recent.Writes.FindQuantile(0.5), recent.Writes.FindQuantile(0.99)),
+            ReadSeconds = (recent.Reads.FindQuantile(0.5), recent.Reads.FindQuantile(0.99)),
+        };
     }
+
+    /// <summary>No request takes no time, so 0 stands for an unknown value.</summary>
+    private static (Half, Half) Pack((double? Median, double? P99) seconds) =>
+        ((Half)(seconds.Median ?? 0), (Half)(seconds.P99 ?? 0));
+
+    private static (double?, double?) Unpack((Half Median, Half P99) seconds) =>
+        (
+            seconds.Median > Half.Zero ? (double)seconds.Median : null,
+            seconds.P99 > Half.Zero ? (double)seconds.P99 : null
+        );
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using Clustermgr.Sources.Access;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Metrics;
@@ -11,6 +12,12 @@ internal delegate void SampleObserver(string metric, Span<KeyValuePair<string, s
 /// <param name="observer">If set, samples are passed to the observer instead of being rendered.</param>
 internal sealed class LineWriter(string? cluster = null, SampleObserver? observer = null)
 {
+    private static readonly string[] Bounds =
+    [
+        .. Histogram.BoundsMs.Select(bound => string.Create(CultureInfo.InvariantCulture, $",le=\"{bound / 1000.0}\"")),
+        ",le=\"+Inf\"",
+    ];
+
     private readonly ArrayBufferWriter<byte> _lines = new();
     private readonly List<KeyValuePair<string, string>> _pairs = [];
     private Family? _family;
@@ -88,6 +95,30 @@ internal sealed class LineWriter(string? cluster = null, SampleObserver? observe
         }
         Append(_family.BeforeValue);
         Append("1\n"u8);
+    }
+
+    /// <summary>Writes a histogram with one label beside "cluster". The rule engine does not read histograms.</summary>
+    public void Add(Histogram histogram, string label)
+    {
+        if (observer is not null)
+        {
+            return;
+        }
+        foreach (var (index, count) in histogram.Buckets.Index())
+        {
+            AddLine("bucket", Bounds[index], count);
+        }
+        AddLine("sum", "", Math.Round(histogram.Seconds, 3));
+        AddLine("count", "", histogram.Count);
+
+        void AddLine(string suffix, string bound, SampleValue value)
+        {
+            Encoding.UTF8.GetBytes($"{_family!.Name}_{suffix}{{cluster=\"", _lines);
+            AppendLabel(Cluster!);
+            Encoding.UTF8.GetBytes($"\",{_family.Labels[1]}=\"{label}\"{bound}}} ", _lines);
+            _lines.Advance(value.Write(_lines.GetSpan(SampleValue.MaxLength)));
+            Append("\n"u8);
+        }
     }
 
     /// <summary>Encodes an unpaired surrogate as U+FFFD, because strict parsers reject invalid UTF-8.</summary>

@@ -31,7 +31,9 @@ internal sealed class ClusterPoller(
 
     /// <summary>Whether this poller can keep running unchanged under a new configuration.</summary>
     public bool Matches(ClusterConfig other, ExporterConfig otherConfig) =>
-        cluster.Matches(other) && config.ToPollSettings() == otherConfig.ToPollSettings();
+        cluster.Matches(other)
+        && config.ToPollSettings() == otherConfig.ToPollSettings()
+        && config.RuleSettings.SlowWriteSeconds == otherConfig.RuleSettings.SlowWriteSeconds;
 
     /// <summary>Polls until cancelled. All members of the cluster are polled at the same moment.</summary>
     public Task RunAsync(PollPhase phase, CancellationToken ct)

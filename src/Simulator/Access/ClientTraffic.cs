@@ -20,6 +20,9 @@ internal sealed class ClientTraffic(SimulationState state)
     /// <summary>The share of blobs that miss a shard even in a healthy cluster.</summary>
     public double MissedShare { get; set; }
 
+    /// <summary>The time that the blobnodes need to store a blob.</summary>
+    public double MillisecondsPerBlob { get; set; } = 8;
+
     public SentRequests Total { get; private set; }
 
     public void Restart(string host)
@@ -62,6 +65,39 @@ internal sealed class ClientTraffic(SimulationState state)
                 reads + mistakes
             );
         return (requests - writes, requests);
+    }
+
+    /// <summary>How long the writes take, and the share of each time. One write in 50 meets a busy disk.</summary>
+    public (double Milliseconds, double Share)[] GetWriteTimes(double slowShare)
+    {
+        var usual = MillisecondsPerBlob * BlobsPerWrite;
+        return [(usual, 0.98 * (1 - slowShare)), (10 * usual, 0.02 * (1 - slowShare)), (usual + 2620, slowShare)];
+    }
+
+    /// <summary>Counts the durations of that many writes, and as many reads.</summary>
+    public void Time(string host, long requests, double slowShare)
+    {
+        var isOnBlobnodes = state.Options.Has(Difference.TimeOnBlobnodes);
+        if (requests == 0 || !(isOnBlobnodes || state.Access.Traits.HasFlag(AccessTraits.Timed)))
+        {
+            return;
+        }
+        var family = isOnBlobnodes ? "blobstore_access_read_write_duration_ms" : "service_response_duration_ms";
+        var labels = isOnBlobnodes ? $"cluster=\"{state.Options.ClusterId}\"" : "code=\"200\"";
+        FindAccess(host)
+            .Observe(
+                family,
+                $"api=\"{(isOnBlobnodes ? "upload_write" : "access.put")}\",{labels}",
+                requests,
+                GetWriteTimes(slowShare)
+            );
+        FindAccess(host)
+            .Observe(
+                family,
+                $"api=\"{(isOnBlobnodes ? "download_read" : "access.get")}\",{labels}",
+                requests,
+                [(3 * BlobsPerWrite, 1)]
+            );
     }
 
     /// <summary>Counts the messages that an access service hands to Kafka, through a proxy.</summary>
@@ -181,7 +217,10 @@ internal sealed class ClientTraffic(SimulationState state)
 
     private sealed class Counters(DateTimeOffset started)
     {
+        private static readonly int[] Bounds = [1, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, int.MaxValue];
+
         private readonly Dictionary<string, double> _series = [];
+        private readonly Dictionary<(string Family, string Labels), Dictionary<double, double>> _durations = [];
 
         public DateTimeOffset StartedAt { get; set; } = started;
 
@@ -199,8 +238,37 @@ internal sealed class ClientTraffic(SimulationState state)
             }
         }
 
-        public string Format() =>
-            $"process_start_time_seconds {StartedAt.ToUnixTimeSeconds()}\n"
-            + string.Concat(_series.Select(series => $"{series.Key} {(long)series.Value}\n"));
+        public void Observe(string family, string labels, long requests, (double Milliseconds, double Share)[] times)
+        {
+            var counts = _durations.GetValueOrDefault((family, labels)) ?? (_durations[(family, labels)] = []);
+            foreach (var (milliseconds, share) in times)
+            {
+                counts[milliseconds] = counts.GetValueOrDefault(milliseconds) + (requests * share);
+            }
+        }
+
+        public string Format()
+        {
+            var text = new StringBuilder($"process_start_time_seconds {StartedAt.ToUnixTimeSeconds()}\n");
+            foreach (var (series, count) in _series)
+            {
+                Write(series, count);
+            }
+            foreach (var ((family, labels), counts) in _durations)
+            {
+                foreach (var bound in Bounds)
+                {
+                    Write(
+                        $"{family}_bucket{{{labels},le=\"{(bound == int.MaxValue ? "+Inf" : bound)}\"}}",
+                        counts.Sum(time => time.Key <= bound ? (long)time.Value : 0)
+                    );
+                }
+                Write($"{family}_sum{{{labels}}}", counts.Sum(time => time.Key * (long)time.Value));
+            }
+            return text.ToString();
+
+            void Write(string series, double count) =>
+                text.Append(CultureInfo.InvariantCulture, $"{series} {(long)count}\n");
+        }
     }
 }

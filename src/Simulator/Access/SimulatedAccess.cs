@@ -44,6 +44,9 @@ public enum AccessTraits
 
     /// <summary>Kafka is hung, so deletions time out, and the access services punish their proxies.</summary>
     HungKafka = 4096,
+
+    /// <summary>metric_config.enable_resp_duration is set.</summary>
+    Timed = 8192,
 }
 
 /// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on
@@ -191,6 +194,20 @@ internal sealed class SimulatedAccess(SimulationState state)
         return Traffic.ListAccessMetrics(service.Host);
     }
 
+    /// <summary>The share of writes that wait for a slow blobnode or disk. The quorum of a write spares one
+    /// unit.</summary>
+    public double GetSlowShare()
+    {
+        var slow = state
+            .Services.FindAll(service => service.Fault == ProcessFault.Slow)
+            .ConvertAll(service => service.Host);
+        return slow.Count == 0 && !state.Inventory.Disks.Exists(disk => disk.Device.Fault == DiskFault.Slow)
+            ? 0
+            : state.Volumes.All.Count(volume =>
+                volume.Units.Count(disk => disk.Device.Fault == DiskFault.Slow || slow.Contains(disk.Host.Url)) > 1
+            ) / Math.Max(1.0, state.Volumes.All.Count);
+    }
+
     public void SendTraffic(SimulatedService service)
     {
         var volumes = Traffic.PerSecond > 0 ? state.Volumes.All : [];
@@ -204,6 +221,7 @@ internal sealed class SimulatedAccess(SimulationState state)
             : GetShare(volume => !volume.IsWritable);
         var reads = isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20));
         var (written, all) = Traffic.Send(service.Host, writes, reads, isServed);
+        Traffic.Time(service.Host, all, GetSlowShare());
         Traffic.SendMessages(
             service.Host,
             deletions: state.Work.IsBusy ? all : 0,

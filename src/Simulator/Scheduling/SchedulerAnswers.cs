@@ -3,6 +3,8 @@ namespace ClustermgrSimulator.Scheduling;
 internal sealed class SchedulerAnswers(SimulationState state)
 {
     private const int Minutes = TaskCounts.Minutes;
+    private const int MebibytesPerJob = 12;
+    private const long DeletionDelaySeconds = 72 * 3600;
 
     private static readonly string NoCounts = $"[{string.Join(' ', Enumerable.Repeat("0", Minutes))}]";
     private static readonly string NoBytes = $"[{string.Join(' ', Enumerable.Repeat("0.000B", Minutes))}]";
@@ -76,7 +78,30 @@ internal sealed class SchedulerAnswers(SimulationState state)
     private SimulatedAnswer ListMetrics(SimulatedService service)
     {
         var text = Format(BackgroundWork.Delete, "delete") + Format(BackgroundWork.Repair, BackgroundWork.Repair);
+        if (service == Scheduler.Leader)
+        {
+            text += string.Concat(
+                Scheduler.Finished.Select(task =>
+                    $"scheduler_task_data_size{{kind=\"success\",task_type=\"{task.Key}\"}} "
+                    + $"{((long)task.Value.Count * MebibytesPerJob) << 20}\n"
+                )
+            );
+            text +=
+                FormatLag(
+                    BackgroundWork.Delete,
+                    state.Work.IsBusy ? state.Work.DeletionsPerSecond * DeletionDelaySeconds / 2 : 0
+                ) + FormatLag(BackgroundWork.Repair, 0);
+        }
         return new(200, "text/plain", Encoding.UTF8.GetBytes(text));
+
+        static string FormatLag(string topic, long each) =>
+            string.Concat(
+                Enumerable
+                    .Range(0, 2)
+                    .Select(partition =>
+                        $"kafka_topic_partition_consume_lag{{partition=\"{partition}\",topic=\"{topic}\"}} {each}\n"
+                    )
+            );
 
         string Format(string task, string label) =>
             $"scheduler_task_shard_cnt{{cluster_id=\"{state.Options.ClusterId}\",kind=\"failed\","
@@ -86,13 +111,20 @@ internal sealed class SchedulerAnswers(SimulationState state)
     private JsonObject CreateDiskTask(string task, string disks, string done)
     {
         var jobs = Scheduler.Jobs.FindAll(job => job.Task == task);
-        return CreateTask(
+        var stats = CreateTask(
             Scheduler.IsEnabled(task),
             jobs.Sum(job => job.Total - job.Done),
             new(disks, new JsonArray([.. jobs.Select(job => (JsonNode)job.Disk.Id)])),
             new("total_tasks_cnt", jobs.Sum(job => job.Total)),
             new(done, CountDone(task, jobs))
         );
+        var minute = state.Now.ToUnixTimeSeconds() / 60;
+        var moved =
+            from age in Enumerable.Range(0, Minutes).Reverse()
+            select MebibytesPerJob * Scheduler.Finished[task].Count(at => at.ToUnixTimeSeconds() / 60 == minute - age);
+        var sizes = moved.Select(size => size < 1024 ? $"{size}.000MB" : $"{size / 1024}.000GB");
+        stats["stats_per_min"]!["data_amount_byte"] = $"[{string.Join(' ', sizes)}]";
+        return stats;
     }
 
     /// <summary>Imitates the scheduler's miscounts: all jobs of a queued drop count as done, and a repair starts at

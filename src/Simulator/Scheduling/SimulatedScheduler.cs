@@ -39,6 +39,9 @@ internal sealed class SimulatedScheduler(SimulationState state)
 
     public List<DiskJobs> Jobs { get; } = [];
 
+    /// <summary>When each finished job ended, by task. Each moves the same number of bytes.</summary>
+    public Dictionary<string, List<DateTimeOffset>> Finished { get; } = new() { [Repair] = [], [Drop] = [] };
+
     /// <summary>True to stop all progress of repairs and drops.</summary>
     public bool Stalled { get; set; }
 
@@ -148,6 +151,7 @@ internal sealed class SimulatedScheduler(SimulationState state)
                     ? jobs.Prepared
                     : state.Volumes.PrepareMove(jobs.Disk, state.Inventory);
                 move?.Finish();
+                Finished[jobs.Task].AddRange(move is null ? [] : [state.Now]);
                 jobs.Done += move is not null || !state.Volumes.GetVolumesOn(jobs.Disk).Any() ? 1 : 0;
                 jobs.Prepared = state.Volumes.PrepareMove(jobs.Disk, state.Inventory);
             }

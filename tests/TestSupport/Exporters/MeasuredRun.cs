@@ -12,19 +12,19 @@ internal sealed partial class MeasuredRun : IDisposable
     private readonly ILookup<int, string[]> _steps;
 
     /// <param name="steps">Such as "60 kill 2 3; 180 start 2 3".</param>
-    public MeasuredRun(string steps, SimulatorOptions? options = null)
+    public MeasuredRun(string steps, SimulatorOptions? options = null, RuleSettings? rules = null)
     {
         _steps = steps
             .Split("; ")
             .Select(step => step.Split(' '))
             .ToLookup(words => int.Parse(words[0], CultureInfo.InvariantCulture), words => words[1..]);
         _start = _clock.GetUtcNow();
-        Cluster = new((options ?? new()) with { FirstLeader = 1, SchedulersRun = false }, _clock);
+        Cluster = new((options ?? new()) with { FirstLeader = 1 }, _clock);
         IncidentSteps.Do(Cluster, ["traffic", "100"]);
         IncidentSteps.Do(Cluster, ["busy", "on"]);
         var access = Cluster.State.Services.Where(service => service.Name == "ACCESS");
         var cluster = StatusCliFixture.Config(Cluster) with { Access = [.. access.Select(one => new Uri(one.Host))] };
-        var config = new ExporterConfig { Clusters = [cluster] };
+        var config = new ExporterConfig { Clusters = [cluster], RuleSettings = rules ?? RuleSettings.Default };
         Exporter = new(config, Cluster, _clock, folder: null);
     }
 

@@ -26,7 +26,7 @@ internal static partial class IncidentPace
 
     public static bool LeavesDisks(string steps) => LeavesHosts(steps) && !OfDisks().IsMatch(steps);
 
-    [GeneratedRegex(@"\b(io|disks?|volume)\b")]
+    [GeneratedRegex(@"\b(io|disks?|volume|latency)\b")]
     private static partial Regex OfDisks();
 
     [GeneratedRegex(@"\b(host|idc z\d (on|off)|process|mount|volume|firewall|blind|BLOBNODE|PROXY)\b")]

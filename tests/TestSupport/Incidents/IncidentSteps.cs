@@ -263,6 +263,9 @@ internal static class IncidentSteps
                 cluster.State.Access.Traffic.BlobsPerWrite = (int)Integer(perWrite);
                 cluster.State.Access.Traffic.MissedShare = Number(percent) / 100;
                 break;
+            case ["latency", var milliseconds]:
+                cluster.State.Access.Traffic.MillisecondsPerBlob = Number(milliseconds);
+                break;
             case ["errors", var perSecond]:
                 cluster.SetRepairErrors(Number(perSecond));
                 break;

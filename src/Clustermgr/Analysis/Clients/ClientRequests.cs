@@ -38,12 +38,16 @@ public sealed class ClientRequests
         ];
 
         (Window, Total) = (memory.Requests, memory.TotalRequests);
+        (Deletions, Latency) = (memory.TotalDeletions, memory.Latency);
         var read = Counted.RemoveAll(access => access.Window.NewestAt <= Window.NewestAt);
         if (read.MaxBy(access => access.Window.NewestAt)?.Window.Samples[^1] is { } newest)
         {
             var sum = isReadOnly ? Sum(read) with { Writes = default } : Sum(read);
             Window = Window.Add(newest with { Traffic = sum }, TrafficWindow.Retention);
-            Total = Total.Add(Sum(read.RemoveAll(access => access.IsShared)));
+            var own = read.RemoveAll(access => access.IsShared);
+            Total = Total.Add(Sum(own));
+            Deletions = own.Aggregate(Deletions, (total, access) => total.Add(access.NewDeletions));
+            Latency = Latency.Add(read, newest, snapshot);
         }
         (Writes, Reads) = Verdicts[AllServices] = Judge(AllServices, Window);
 
@@ -79,6 +83,11 @@ public sealed class ClientRequests
 
     /// <summary>The requests that were counted for this cluster since the exporter started.</summary>
     public Traffic Total { get; }
+
+    /// <summary>The same for deletions, which count toward no verdict.</summary>
+    public RequestCount Deletions { get; }
+
+    public ClientLatency Latency { get; }
 
     public RequestVerdict Writes { get; }
     public RequestVerdict Reads { get; }

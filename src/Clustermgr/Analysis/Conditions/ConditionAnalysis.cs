@@ -27,6 +27,7 @@ public sealed class ConditionAnalysis
                     .. ClientConditions.FindUncounted(all.Clients),
                     .. ClientConditions.FindCanaries(all.Clients),
                     .. IncompleteWrites.Find(all.Clients),
+                    SlowClients.Find(all.Clients.Requests),
                     ClientConditions.FindNoBlobnodeAnswers(all.Clients),
                     .. VolumeConditions.Find(all.Clients, all.Volumes),
                     .. UnreadConditions.Find(all.Clients),

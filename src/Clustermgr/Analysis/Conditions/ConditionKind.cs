@@ -61,6 +61,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind AccessNotMeasured = new(Role.Informational, new("18m", Bridges: "1m"));
     public static readonly ConditionKind ShardRequestsFail = new(ticket: new("5m", Bridges: "2m"));
     public static readonly ConditionKind WritesIncomplete = new(ticket: new("10m"));
+    public static readonly ConditionKind ClientsSlow = new(ticket: new("10m", KeepFiringFor: "2m", Seconds: 1));
     public static readonly ConditionKind NoBlobnodeAnswers = new() { IsFindingWithoutAlert = true };
     public static readonly ConditionKind ProxiesDown = new();
     public static readonly ConditionKind ServiceOffline = new();

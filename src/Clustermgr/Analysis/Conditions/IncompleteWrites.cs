@@ -29,7 +29,8 @@ internal static class IncompleteWrites
         if (
             perSecond < MinPerSecond
             || demands.Sum(demand => demand.Messages) < MinMessages
-            || perSecond < MinShare * Math.Max(demands.Sum(demand => demand.BlobsPerSecond), CountStoredBlobs(analysis))
+            || perSecond
+                < MinShare * Math.Max(demands.Sum(demand => demand.BlobsPerSecond), snapshot.StoredBlobsPerSecond ?? 0)
             || IsExplained(analysis.Storage)
         )
         {
@@ -58,13 +59,6 @@ internal static class IncompleteWrites
                 .DefaultIfEmpty(new(Subject.Cluster, "New blobs lack a shard, although every blobnode answers.", Risk))
         );
     }
-
-    /// <summary>The blobs a second by the counters of the blobnodes. An access service counts requests, and a large
-    /// one has hundreds of blobs.</summary>
-    private static double CountStoredBlobs(ClientAnalysis analysis) =>
-        analysis.Snapshot.DiskIo.Shards.Values.Sum(host => host.Activity?.ShardsPerSecond ?? 0)
-            / analysis.Snapshot.WidestCodeMode?.Units
-        ?? 0;
 
     private static bool IsExplained(DiskAnalysis storage) =>
         storage.Services.IsBlobnodeAway

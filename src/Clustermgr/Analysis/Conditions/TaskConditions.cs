@@ -12,9 +12,6 @@ namespace Clustermgr.Analysis.Conditions;
 
 internal static class TaskConditions
 {
-    /// <summary>clustermgr may list a dead scheduler as live for this long.</summary>
-    private static readonly TimeSpan ListedAsLiveFor = TimeSpan.FromMinutes(4);
-
     /// <summary>A lost blob may not be tried again for hours, so no error does not mean that it is back.</summary>
     private static readonly TimeSpan LostBlobRetention = TimeSpan.FromDays(1);
 
@@ -103,30 +100,14 @@ internal static class TaskConditions
 
     /// <summary>The other schedulers report whether their leader responds. If they die too, clustermgr may take minutes
     /// to list them as offline, and the condition is unknown during that time.</summary>
-    private static Condition FindSchedulerDown(HostAnalysis analysis)
-    {
-        var (snapshot, failed) = (analysis.Snapshot, analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler).ToList());
-        var isMemberAtFault =
-            analysis.Raft.AreHeartbeatsUnreliable(snapshot.At) || analysis.Raft.Members.Any(member => member.IsSlow);
-        bool? isDown = snapshot.Scheduler switch
-        {
-            // During a repair, the scheduler queries clustermgr before it answers /stats.
-            { Outcome: Outcome.Timeout } when isMemberAtFault && failed.Count == 0 => null,
-            { LeaderAnswers: { } answers } => !answers,
-            _ when analysis.Hosts.IsAnyUnknown(ServiceRecord.Scheduler) => null,
-            { WasLeaderDown: true } when failed.Count > 0 => true,
-            _ when failed.Count > 0 && failed.Count == analysis.Hosts.Get(ServiceRecord.Scheduler).Count() => true,
-            { SilentSince: var since } when failed.Count > 0 && snapshot.At - since < ListedAsLiveFor => null,
-            _ => snapshot.Services.Services.IsEmpty ? null : false,
-        };
-        return ConditionKind.SchedulerLeaderDown.Decide(isDown, () =>
+    private static Condition FindSchedulerDown(HostAnalysis analysis) =>
+        ConditionKind.SchedulerLeaderDown.Decide(analysis.IsLeadingSchedulerDown(), () =>
             [
                 "The leading scheduler does not answer, and no other takes over: repair, drop, balance and "
                     + "inspection stop until it runs again.",
-                .. HostConditions.Describe(failed),
+                .. HostConditions.Describe(analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler)),
             ]
         );
-    }
 
     /// <summary>Names the stalled disks and jobs. The alerting rule checks how long the stall has lasted.</summary>
     private static Condition FindStalled(DiskAnalysis analysis, ConditionKind kind, string task)

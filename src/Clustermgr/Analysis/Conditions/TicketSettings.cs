@@ -4,11 +4,13 @@ namespace Clustermgr.Analysis.Conditions;
 /// file.</summary>
 /// <param name="Bridges">A condition that was true within this time counts as true, also while the ticket is
 /// pending.</param>
+/// <param name="Seconds">The default of a threshold that the condition applies, and that rules.set can change.</param>
 public sealed record TicketSettings(
     string For,
     string KeepFiringFor = "0s",
     string? Bridges = null,
-    TicketCommand? Command = null
+    TicketCommand? Command = null,
+    double? Seconds = null
 );
 
 /// <summary>The command that a ticket suggests.</summary>

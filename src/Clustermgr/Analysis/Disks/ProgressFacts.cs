@@ -33,9 +33,13 @@ public static class ProgressFacts
         return (disks.Sum(disk => disk.Total), disks.Sum(disk => disk.Done));
     }
 
-    /// <summary>The time until the disk is empty; null if unknown, stalled, or if the task is disabled.</summary>
+    /// <summary>The time until the disk is empty; null if unknown, or if the task cannot advance.</summary>
     public static TimeSpan? EstimateRemaining(DiskAnalysis analysis, DiskProgress disk) =>
-        IsStalled(analysis, disk) || DescribeSwitch(analysis, disk) is not null ? null : disk.EstimateRemaining();
+        IsStalled(analysis, disk)
+        || DescribeSwitch(analysis, disk) is not null
+        || FindObstacle(analysis, disk) is not null
+            ? null
+            : disk.EstimateRemaining();
 
     /// <summary>Whether units remain, and the task has made no progress on any disk for
     /// <see cref="Thresholds.StalledAfter"/>.</summary>
@@ -51,6 +55,7 @@ public static class ProgressFacts
         return disk switch
         {
             { IsDone: true } when off is not null => Messages.LastStepWaits(disk.Task, off),
+            _ when off is null && FindObstacle(analysis, disk) is { } obstacle => obstacle,
             { IsDone: true } => Messages.LastStepRemains,
             _ when off is not null => Messages.TaskIs(
                 Message.ForState(IsStalled(analysis, disk) ? "stalled" : "waiting"),
@@ -65,6 +70,26 @@ public static class ProgressFacts
             _ when FindDiskBefore(analysis, disk) is { } other => Messages.WaitsForDisk(other.Disk),
             _ => Messages.RemainingUnknown,
         };
+    }
+
+    /// <summary>Says why the task cannot advance although its switch is on; null if nothing is known to stop
+    /// it.</summary>
+    private static Message? FindObstacle(DiskAnalysis analysis, DiskProgress disk)
+    {
+        if (analysis.Services.IsLeadingSchedulerDown() is true)
+        {
+            return Messages.WaitsForScheduler;
+        }
+        var target = DiskFacts
+            .GetRepairTargets(analysis, disk.Task)
+            .FirstOrDefault(found => found.Disk.Id == disk.Disk);
+        var idc = analysis.Snapshot.Disks.Disks.FirstOrDefault(record => record.Disk.Id == disk.Disk)?.Disk.Idc;
+        return
+            !disk.IsDone
+            && idc is not null
+            && (target is { Disk: not null, Hosts: 0 } || analysis.FindReserve(idc)?.Usable == 0)
+            ? Messages.NoTargetIn(idc)
+            : null;
     }
 
     /// <summary>If this disk's migration has not begun, returns the disk that it waits for; otherwise null.</summary>

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Members;
+using Clustermgr.Client;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
@@ -9,6 +10,9 @@ namespace Clustermgr.Analysis.Hosts;
 /// <summary>The second stage of the analysis: the state of each blobnode, proxy and scheduler.</summary>
 public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
 {
+    /// <summary>clustermgr may list a dead scheduler as live for this long.</summary>
+    private static readonly TimeSpan ListedAsLiveFor = TimeSpan.FromMinutes(4);
+
     /// <summary>An access service avoids a failed disk for a minute, and its counters are read over another.</summary>
     private static readonly TimeSpan AvoidedFor = TimeSpan.FromMinutes(3);
 
@@ -271,5 +275,23 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
             }
         );
         return new(host, liveness) { LostDisks = liveness == Liveness.DiskLost ? lost : [] };
+    }
+
+    /// <summary>Null if unknown.</summary>
+    public bool? IsLeadingSchedulerDown()
+    {
+        var (snapshot, failed) = (Snapshot, Hosts.GetUnavailable(ServiceRecord.Scheduler).ToList());
+        var isMemberAtFault = Raft.AreHeartbeatsUnreliable(snapshot.At) || Raft.Members.Any(member => member.IsSlow);
+        return snapshot.Scheduler switch
+        {
+            // During a repair, the scheduler queries clustermgr before it answers /stats.
+            { Outcome: Outcome.Timeout } when isMemberAtFault && failed.Count == 0 => null,
+            { LeaderAnswers: { } answers } => !answers,
+            _ when Hosts.IsAnyUnknown(ServiceRecord.Scheduler) => null,
+            { WasLeaderDown: true } when failed.Count > 0 => true,
+            _ when failed.Count > 0 && failed.Count == Hosts.Get(ServiceRecord.Scheduler).Count() => true,
+            { SilentSince: var since } when failed.Count > 0 && snapshot.At - since < ListedAsLiveFor => null,
+            _ => snapshot.Services.Services.IsEmpty ? null : false,
+        };
     }
 }

@@ -354,7 +354,7 @@ internal static class Causes
         new(
             "hosts_slow",
             analysis => HostCauses.FindSlowHosts(analysis, serveClients: true),
-            [SlowProcess, .. OfClients]
+            [SlowProcess, ClientsSlow, .. OfClients]
         )
         {
             Page = PageKind.HostsDown,
@@ -362,7 +362,11 @@ internal static class Causes
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedFast,
         },
-        new("disk_slow", analysis => DiskCauses.FindSlow(analysis, slowsClients: true), [DiskSlow, .. OfClients])
+        new(
+            "disk_slow",
+            analysis => DiskCauses.FindSlow(analysis, slowsClients: true),
+            [DiskSlow, ClientsSlow, .. OfClients]
+        )
         {
             Impact = Impact.LessRedundancy,
             ImpactText = Messages.ClientsAreSlow,

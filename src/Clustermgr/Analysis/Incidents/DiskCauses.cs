@@ -37,7 +37,10 @@ internal static class DiskCauses
     }
 
     public static IEnumerable<Fault> FindSlow(ConditionAnalysis analysis, bool slowsClients) =>
-        analysis.Snapshot.CanaryTries.Any(tries => tries.Put.Latency.IsSlow || tries.Get.Latency.IsSlow) == slowsClients
+        (
+            analysis.Holds(ConditionKind.ClientsSlow)
+            || analysis.Snapshot.CanaryTries.Any(tries => tries.Put.Latency.IsSlow || tries.Get.Latency.IsSlow)
+        ) == slowsClients
             ? Find(analysis, DiskHealth.Slow, Messages.DiskSlow, Retire)
             : [];
 

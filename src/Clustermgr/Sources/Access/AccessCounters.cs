@@ -17,12 +17,21 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     /// <summary>The status of a deletion that failed for some of its locations.</summary>
     private const int PartlyDeleted = 226;
 
+    /// <summary>The counters of a process that has just started.</summary>
+    internal static readonly AccessCounters Zero = new(default, default, 0, 0) { Durations = Durations.None };
+
     /// <summary>The failures are this cluster's deletions that did not reach Kafka. The successes may be another
     /// cluster's.</summary>
     public RequestCount Deletions { get; init; }
 
     /// <summary>The deletions that clients saw fail, for any reason.</summary>
     public long RejectedDeletions { get; init; }
+
+    /// <summary>The deletions that clients have asked for, of any cluster.</summary>
+    public RequestCount ClientDeletions { get; init; }
+
+    /// <summary>Null if the histograms cannot be used.</summary>
+    public Durations? Durations { get; init; }
 
     /// <summary>How often each proxy was punished for a failed request, by URL.</summary>
     public ImmutableDictionary<string, long> Punishments { get; init; } = [];
@@ -52,6 +61,7 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
         var (deletions, repairs) = (default(RequestCount), default(RequestCount));
         var (bytes, timeouts) = (0L, ImmutableDictionary<string, long>.Empty);
         var (rejected, punishments) = (0L, ImmutableDictionary<string, long>.Empty);
+        var (ofClients, durations) = (default(RequestCount), new DurationParser(cluster));
         await ReadAsync(body, MaxBytes, Parse, ct);
         return new(writes, reads, cutShort, startedAt)
         {
@@ -63,10 +73,13 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
             Timeouts = timeouts,
             RejectedDeletions = rejected,
             Punishments = punishments,
+            ClientDeletions = ofClients,
+            Durations = durations.Complete(),
         };
 
         void Parse(ReadOnlySpan<byte> line)
         {
+            durations.Parse(line);
             if (FindResponses(line, out var api) is { Status: > 0 and not (Limited or Oversized) } responses)
             {
                 hidesApi |= api.IsEmpty;
@@ -79,9 +92,12 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
                     || (api.EndsWith("access.alloc"u8) && responses.Status >= 500);
                 writes = isWrite ? writes.Add(responses) : writes;
                 reads = api.EndsWith("access.get"u8) ? reads.Add(responses) : reads;
-                deletions =
-                    api.EndsWith("access.delete"u8) && responses.Status == 200 ? deletions.Add(responses) : deletions;
-                rejected += api.EndsWith("access.delete"u8) && responses.Status == PartlyDeleted ? responses.Count : 0;
+                if (api.EndsWith("access.delete"u8))
+                {
+                    deletions = responses.Status == 200 ? deletions.Add(responses) : deletions;
+                    rejected += responses.Status == PartlyDeleted ? responses.Count : 0;
+                    ofClients = ofClients.Add(responses.Status == PartlyDeleted ? (500, responses.Count) : responses);
+                }
             }
 
             if (

@@ -40,6 +40,12 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
     /// <summary>The requests at this address, across restarts of its process.</summary>
     public TrafficWindow Window { get; private init; } = TrafficWindow.None;
 
+    /// <summary>The durations of the requests in the newest sample of <see cref="Window"/>; null if unknown.</summary>
+    public Durations? NewDurations { get; private init; }
+
+    /// <summary>The clients' deletions in that sample.</summary>
+    public RequestCount NewDeletions { get; private init; }
+
     /// <summary>Null while deletions reach Kafka.</summary>
     public MessageLoss? LostDeletions { get; private init; }
 
@@ -87,17 +93,11 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
             // A process that started since the last read has counted only new requests.
             var length = at - ReadAt < TrafficWindow.MaxReach ? at - ReadAt : TrafficWindow.MaxReach;
             var isNew = wall.ToUnixTimeSeconds() - counters.StartedAt <= length.TotalSeconds + MaxClockSkewSeconds;
-            return isNew
-                ? (next with { RestartedAt = at }).AddSample(length, counters.Writes, counters.Reads, counters.CutShort)
-                : next;
+            return isNew ? (next with { RestartedAt = at }).AddSample(length, AccessCounters.Zero) : next;
         }
 
-        var (writes, reads, cutShort) = (
-            counters.Writes.Since(before.Writes),
-            counters.Reads.Since(before.Reads),
-            counters.CutShort - before.CutShort
-        );
-        if (writes.IsNegative || reads.IsNegative || cutShort < 0)
+        var writes = counters.Writes.Since(before.Writes);
+        if (writes.IsNegative || counters.Reads.Since(before.Reads).IsNegative || counters.CutShort < before.CutShort)
         {
             return next with { Window = TrafficWindow.None, SwitchedAt = at };
         }
@@ -129,9 +129,7 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
             ),
         };
         // Growing counters belong to the same process. One sample is left out, in case they soon go back.
-        return hasMoved || at - ReadAt > TrafficWindow.MaxReach
-            ? next
-            : next.AddSample(at - ReadAt, writes, reads, cutShort);
+        return hasMoved || at - ReadAt > TrafficWindow.MaxReach ? next : next.AddSample(at - ReadAt, before);
 
         static bool Differ(double first, double second) => Math.Abs(first - second) > StartJitterSeconds;
     }
@@ -145,12 +143,19 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
         && latest.Traffic.Writes.FailedShare < failingShare
         && latest.At - latest.Length >= since;
 
-    private AccessRecord AddSample(TimeSpan length, RequestCount writes, RequestCount reads, long cutShort)
+    private AccessRecord AddSample(TimeSpan length, AccessCounters before)
     {
+        var now = Counters!;
+        var (reads, cutShort) = (now.Reads.Since(before.Reads), now.CutShort - before.CutShort);
         var whole = reads with { Succeeded = Math.Max(0, reads.Succeeded - cutShort) };
+        var traffic = new Traffic(now.Writes.Since(before.Writes), whole, cutShort);
         return this with
         {
-            Window = Window.Add(new(ReadAt, length, new(writes, whole, cutShort)), TrafficWindow.MaxReach),
+            Window = Window.Add(new(ReadAt, length, traffic), TrafficWindow.MaxReach),
+            NewDurations = before.Durations is { } earlier ? now.Durations?.Since(earlier) : null,
+            NewDeletions = now.ClientDeletions.Since(before.ClientDeletions) is { IsNegative: false } added
+                ? added
+                : default,
         };
     }
 }

@@ -17,6 +17,11 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
         HeapBytesPerByte = 2,
     };
 
+    private static readonly ResponseFormat<SchedulerWork> Work = new("no metrics", SchedulerWork.Parse)
+    {
+        HeapBytesPerByte = 2,
+    };
+
     private readonly ISchedulerReads _api = HttpApi.Create<ISchedulerReads>(transport, options, time);
     private readonly ApiCaller _caller = new(options with { IsScheduler = true }, time);
 
@@ -29,6 +34,9 @@ public sealed class SchedulerClient(HttpMessageHandler transport, ClientOptions 
     /// <summary>Reads the errors of a follower whose statistics are empty, as on v3.6.0.</summary>
     public Task<Answer<SchedulerReading>> GetMetricsAsync(CancellationToken ct) =>
         _caller.AskAsync(Metrics, _api.GetMetricsAsync, ct, "/metrics");
+
+    public Task<Answer<SchedulerWork>> GetWorkAsync(CancellationToken ct) =>
+        _caller.AskAsync(Work, _api.GetMetricsAsync, ct);
 
     /// <summary>Reads the leading scheduler's task statistics. Followers forward this request to the leader.</summary>
     public async Task<Answer<SchedulerReading>> GetLeaderStatsAsync(CancellationToken ct)

@@ -8,6 +8,8 @@ internal static class SchedulerParser
     /// <summary>The window of the rule RepairFailing.</summary>
     public const int RecentMinutes = 15;
 
+    private static readonly string[] ByteUnits = ["B", "KB", "MB", "GB", "TB"];
+
     private static readonly ImmutableArray<string> TaskNames =
     [
         TaskReading.DiskRepair,
@@ -84,6 +86,9 @@ internal static class SchedulerParser
         )
         {
             CompactionWaits = waits,
+            BytesPerMinute = ReadBytes(
+                task.Object("stats_per_min"u8, stats => stats.FreeText("data_amount_byte"u8), Absent.Anywhere)
+            ),
             LostBlobErrors = name == "shard_repair" ? CountErrors(task, "shard may be lost") : null,
             UnrecoveredErrors = name == "shard_repair" ? CountErrors(task, "bid can not recover") : null,
             TriesByMinute =
@@ -111,6 +116,16 @@ internal static class SchedulerParser
         }
         return counts;
     }
+
+    /// <summary>Reads the last whole minute of a list such as "[0.000B 2.125MB 33.980MB]".</summary>
+    private static long? ReadBytes(string? perMinute) =>
+        perMinute?.Trim('[', ']').Split(' ') is [.., var entry, _]
+        && entry.TrimEnd('B', 'K', 'M', 'G', 'T') is var digits
+        && double.TryParse(digits, CultureInfo.InvariantCulture, out var number)
+        && number is >= 0 and <= 1024
+        && Array.IndexOf(ByteUnits, entry[digits.Length..]) is >= 0 and var power
+            ? (long)(number * Math.Pow(1024, power))
+            : null;
 
     /// <summary>Sums the counts of entries in err_stats, such as "shard may be lost: 12.00%[5]".</summary>
     private static long CountErrors(JsonFields task, string error) =>

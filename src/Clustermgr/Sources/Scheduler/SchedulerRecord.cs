@@ -38,6 +38,9 @@ public sealed record SchedulerRecord
     /// <summary>Null before the first response, and once that of every scheduler is stale.</summary>
     public TaskErrors? Errors { get; init; }
 
+    /// <summary>Null before the first response, and once the response is stale.</summary>
+    public SchedulerWork? Work { get; init; }
+
     public Message Describe() =>
         LeaderAnswers switch
         {

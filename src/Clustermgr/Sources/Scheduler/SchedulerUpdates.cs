@@ -21,6 +21,7 @@ public static class SchedulerUpdates
                         Reading = reading,
                         ReadAt = at,
                         Errors = before.Scheduler.Errors,
+                        Work = before.Scheduler.Work,
                     },
                 }
             ).RefreshConfirmedSwitches().DropStale();

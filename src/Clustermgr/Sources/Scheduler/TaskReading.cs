@@ -35,6 +35,9 @@ public sealed record TaskReading(
     /// compacted. A healthy, busy cluster retries up to 2% of its deletions for that.</summary>
     public long CompactionWaits { get; init; }
 
+    /// <summary>The bytes that the task has moved in the last whole minute; null if it does not say.</summary>
+    public long? BytesPerMinute { get; init; }
+
     /// <summary>The tries of blob_delete in each recent minute, oldest first; null for other tasks, or if
     /// unreadable.</summary>
     public IReadOnlyList<RequestCount>? TriesByMinute { get; init; }

@@ -159,7 +159,16 @@ internal static class ClusterChecks
         }
         if (requests.DescribeGap() is not { } gap)
         {
-            return Check.Ok(Link, Check.List([.. all.Select(access => access.Name)]));
+            var lacksDurations = all.All(access => access.Counters is { Writes.All: > 0, Durations.IsEmpty: true });
+            return Check.Ok(
+                Link,
+                Check.List([.. all.Select(access => access.Name)])
+                    + (
+                        lacksDurations
+                            ? "; for latencies, set metric_config.enable_resp_duration in their auditlog"
+                            : ""
+                    )
+            );
         }
         return all.Except(requests.Measured)
                 .All(access =>

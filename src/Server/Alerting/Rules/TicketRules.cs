@@ -56,9 +56,15 @@ internal static class TicketRules
             return "";
         }
         var holds = $"cluster:clustermgr_condition:best{{condition=\"{kind.Name}\"}}";
+        var threshold = ticket.Seconds is { } seconds
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"\n    # The condition compares with {seconds} # threshold: seconds"
+            )
+            : "";
         return $"""
 
-              - alert: {BuiltInRules.Prefix}{kind.ShortName}
+              - alert: {BuiltInRules.Prefix}{kind.ShortName}{threshold}
                 expr: {(ticket.Bridges is { } range ? $"last_over_time({holds}[{range}])" : holds)} == 1
                 for: {ticket.For}
                 keep_firing_for: {ticket.KeepFiringFor}

@@ -31,6 +31,40 @@ internal static class AccessFamilies
                 lines.Add(cutShort, "read", "cut_short");
             }
         ),
+        Lines(
+            "clustermgr_client_deletions_total",
+            "result",
+            "Deletions of clients since the exporter started, by result.",
+            "`result` is `succeeded` or `failed`. An answer 226, for a deletion of which a part failed, counts as "
+                + "failed. Absent like clustermgr_client_requests_total.",
+            (lines, analysis) =>
+            {
+                if (analysis.Clients.Requests is { Measured.IsEmpty: false, Deletions: var deletions })
+                {
+                    lines.Add(deletions.Succeeded, "succeeded");
+                    lines.Add(deletions.Failed, "failed");
+                }
+            }
+        ),
+        new(
+            new Family(
+                "clustermgr_client_request_duration_seconds",
+                "cluster operation",
+                "Duration of the writes and reads of clients since the exporter started.",
+                "From CubeFS v3.6.0, the time that a request spends on blobnodes. Before, the time of the whole "
+                    + "response. Absent until an access service reports a duration: see "
+                    + "[slow clients](alerting-reference.md#slow-clients).",
+                MetricType.Histogram
+            ),
+            (lines, analysis) =>
+            {
+                if (analysis.Clients.Requests.Latency.Total is { IsEmpty: false } total)
+                {
+                    lines.Add(total.Writes, "write");
+                    lines.Add(total.Reads, "read");
+                }
+            }
+        ),
         Each(
             "clustermgr_access_state_info",
             "host state",

@@ -87,6 +87,23 @@ internal static class SchedulerFamilies
                     disk.Task
                 )
         ),
+        Each(
+            "clustermgr_task_moved_bytes_total",
+            "task",
+            "Bytes that a task has moved since the leading scheduler started.",
+            $"/metrics of the leading scheduler: scheduler_task_data_size. {Absent}",
+            analysis => analysis.Snapshot.Scheduler.Work?.MovedBytes ?? [],
+            (lines, task) => lines.Add(task.Value, task.Key)
+        ),
+        Each(
+            "clustermgr_kafka_backlog_messages",
+            "topic",
+            "Messages in a Kafka topic that the schedulers have not handled yet.",
+            "/metrics of the leading scheduler: kafka_topic_partition_consume_lag, up to two minutes old, for at most "
+                + $"16 topics. Deletions wait 72 hours by default, so their backlog is normal. {Absent}",
+            analysis => analysis.Snapshot.Scheduler.Work?.Backlog ?? [],
+            (lines, topic) => lines.Add(topic.Value, topic.Key)
+        ),
         PerCluster(
             "clustermgr_scheduler_leader_up",
             "1 if the leading scheduler answers, 0 if only the other schedulers answer.",
@@ -99,7 +116,7 @@ internal static class SchedulerFamilies
             "task",
             "Errors of a background task, summed over all schedulers.",
             "/stats: total_err_cnt of shard_repair and blob_delete, without deletions that wait for a compaction. "
-                + "A scheduler resets its count when it restarts. "
+                + "The sum does not fall when a scheduler restarts. "
                 + Absent,
             analysis =>
                 (analysis.Snapshot.Scheduler.Errors?.ByTask ?? []).OrderByDescending(

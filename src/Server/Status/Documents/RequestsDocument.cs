@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Formatting;
+using Clustermgr.Sources.Access;
 using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Status.Documents;
@@ -11,10 +12,22 @@ internal sealed class RequestsDocument(ClientRequests requests)
     public double? ReadsPerSecond => requests.GetRate(traffic => traffic.Reads).PerSecond;
     public double? FailedWriteShare => requests.GetRate(traffic => traffic.Writes).FailedShare;
     public double? FailedReadShare => requests.GetRate(traffic => traffic.Reads).FailedShare;
+
+    /// <summary>Null unless an access service reports durations.</summary>
+    public LatencyDocument? WriteLatency => Recent is { } recent ? new(recent.Writes) : null;
+
+    public LatencyDocument? ReadLatency => Recent is { } recent ? new(recent.Reads) : null;
+
     public IEnumerable<string> Services =>
         requests.Snapshot.Access.All.Where(access => !access.IsCanary).Select(access => access.Name);
 
     public string Unmeasured => $"{requests.DescribeGap()}";
+
+    private Durations? Recent =>
+        field ??= requests.Latency.Total.IsEmpty ? null : requests.Latency.GetRecent(requests.Snapshot.At);
+
+    public Message? DescribeLatency() =>
+        Recent is null ? null : UiMessages.TimesOfRequests(WriteLatency!.Describe(), ReadLatency!.Describe());
 
     /// <summary>The shares that fail, such as "100% of writes, 0% of reads"; null without requests.</summary>
     public Message? FormatFailures() =>

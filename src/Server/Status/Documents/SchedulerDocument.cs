@@ -1,6 +1,9 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Disks;
+using Clustermgr.Sources.Scheduler;
 using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Status.Documents;
@@ -24,6 +27,29 @@ internal sealed class SchedulerDocument(ClusterAnalysis analysis)
 
     public IEnumerable<DiskProgressDocument> Disks =>
         ProgressFacts.GetDisksInProgress(analysis.Storage).Select(disk => new DiskProgressDocument(analysis, disk));
+
+    /// <summary>The messages that wait in each Kafka topic; null if unknown.</summary>
+    public Dictionary<string, long>? Backlog => Snapshot.Scheduler.Work?.Backlog.ToDictionary();
+
+    /// <summary>The speed of a repair that is under way, and the backlog; null if neither is known.</summary>
+    public Message? DescribeWork()
+    {
+        var speed =
+            Snapshot.Scheduler is { LeaderAnswers: true, Reading: { } reading }
+            && reading.Task(TaskReading.DiskRepair)?.BytesPerMinute is { } bytes
+            && Snapshot.Disks.Disks.Any(disk => disk.State == DiskState.Repairing)
+                ? UiMessages.RepairSpeed(ByteSizeText.Format(bytes / 60))
+                : null;
+        var backlog = Snapshot.Scheduler.Work?.Backlog is [_, ..] topics
+            ? UiMessages.Backlog(
+                string.Join(
+                    ", ",
+                    topics.Select(topic => string.Create(CultureInfo.InvariantCulture, $"{topic.Key} {topic.Value}"))
+                )
+            )
+            : null;
+        return speed is null || backlog is null ? speed ?? backlog : Messages.List(speed, backlog);
+    }
 
     private static string? NullIfEmpty(string text) => text.Length > 0 ? text : null;
 }

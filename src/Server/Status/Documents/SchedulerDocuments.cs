@@ -19,6 +19,10 @@ internal sealed class TaskDocument(ClusterAnalysis analysis, TaskReading task)
     public long? Total => _jobs.Total;
 
     public long? Done => _jobs.Done;
+
+    /// <summary>In the last whole minute.</summary>
+    public long? BytesPerSecond => task.BytesPerMinute / 60;
+
     public long? Errors => analysis.Snapshot.Scheduler.Errors?.Find(task.Task);
 }
 

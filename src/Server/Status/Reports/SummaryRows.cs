@@ -5,6 +5,7 @@ using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Switches;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
 
 namespace ClustermgrExporter.Status.Reports;
@@ -25,7 +26,9 @@ internal static class SummaryRows
         {
             yield return (
                 "writes",
-                analysis.Clients.Shown.Writes is { } writes ? Describe(writes, snapshot) : NotKnown
+                analysis.Clients.Shown.Writes is not { } writes ? NotKnown
+                : analysis.AreWritesSlow ? $"{UiMessages.ButSlow(writes.Word)}"
+                : Describe(writes, snapshot)
             );
         }
         if (analysis.Clients.Shown.Reads is { } reads)
@@ -37,6 +40,10 @@ internal static class SummaryRows
             "requests",
             $"{(requests.FormatFailures() is { } share ? $"{share} fail; " : "")}{requests.Describe()}"
         );
+        if (requests.DescribeLatency() is { } latency)
+        {
+            yield return ("latency", $"{latency}");
+        }
         if (!isBlind)
         {
             yield return ("leader", Leader(analysis));
@@ -62,6 +69,10 @@ internal static class SummaryRows
             )
             {
                 yield return ("tasks", $"scheduler: {snapshot.Scheduler.Describe()}");
+            }
+            if (new SchedulerDocument(analysis).DescribeWork() is { } work)
+            {
+                yield return ("work", $"{work}");
             }
             if (analysis.Raft.Leader is null)
             {

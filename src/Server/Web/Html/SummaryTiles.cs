@@ -27,9 +27,17 @@ internal static class SummaryTiles
         var reads = analysis.Snapshot.LinearizableReadUp;
         var quorum = HtmlText.OrUnknown(reads, ok => ok ? Message.ForState("ok") : UiMessages.Failing);
         return Markup.Join([
-            Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Shown.Writes),
+            analysis.AreWritesSlow
+                ? Tile(
+                    UiMessages.ClientsCanWrite,
+                    UiMessages.ButSlow(analysis.Clients.Shown.Writes!.Word),
+                    null,
+                    highlight: true
+                )
+                : Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Shown.Writes),
             analysis.Clients.Shown.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
             Requests(analysis.Clients.Requests),
+            RequestTime(analysis),
             Leader(analysis.Raft.DescribeLeader()),
             Tile(UiMessages.MembersUp, UiMessages.PartOf(up, members), null, up < members),
             Margin(analysis),
@@ -168,5 +176,20 @@ internal static class SummaryTiles
             requests.Describe(),
             measured.Get(AccessState.Failing).Concat(measured.Get(AccessState.Down)).Any()
         );
+    }
+
+    private static Markup? RequestTime(ClusterAnalysis analysis)
+    {
+        var requests = new RequestsDocument(analysis.Clients.Requests);
+        return requests.DescribeLatency() is { } times
+            ? Tile(
+                UiMessages.WriteTime,
+                requests.WriteLatency!.Median is { } median
+                    ? Messages.Latency(median.Over ? double.PositiveInfinity : median.Seconds)
+                    : UiMessages.NotKnown,
+                times,
+                analysis.AreWritesSlow
+            )
+            : null;
     }
 }

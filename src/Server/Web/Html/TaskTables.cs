@@ -1,9 +1,11 @@
+using Clustermgr.Analysis;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Reports;
 
 namespace ClustermgrExporter.Web.Html;
@@ -67,4 +69,9 @@ internal static class TaskTables
         ];
         return new VolumesTemplate { Counts = counts };
     }
+
+    public static Markup? Work(ClusterAnalysis analysis) =>
+        new SchedulerDocument(analysis).DescribeWork() is { } work
+            ? Tag.Keyed("work", Tag.Paragraph("hint", work))
+            : null;
 }

@@ -18,6 +18,7 @@ internal static class RuleThresholds
         new("TermChurn", "elections", 2, 1000, "elections in 15 minutes", Whole: true),
         new("CertificateExpires", "days", 0.1, 365, "days until it expires"),
         new("ExporterCertificateExpires", "days", 0.1, 365, "days until it expires"),
+        new("ClientsSlow", "seconds", 0.01, 5, "seconds that a write takes"),
         new("StaleData", "seconds", 60, 86400, "seconds"),
         new("ExporterAbsent", "clusters", 3, 100_000, "clusters", Whole: true),
     ];

@@ -1,0 +1,73 @@
+using Clustermgr.Sources;
+using Clustermgr.Sources.Access;
+
+namespace Clustermgr.Analysis.Clients;
+
+/// <summary>How long this cluster's requests take, over all access services and across their restarts.</summary>
+public sealed record ClientLatency
+{
+    public static readonly ClientLatency None = new();
+
+    private static readonly TimeSpan ShownFor = TimeSpan.FromMinutes(5);
+
+    /// <summary>At low traffic, the verdict reaches this far back to find enough writes.</summary>
+    private static readonly TimeSpan Retention = TimeSpan.FromMinutes(10);
+
+    /// <summary>The requests since the exporter started.</summary>
+    public Durations Total { get; private init; } = Durations.None;
+
+    /// <summary>Oldest first.</summary>
+    private ImmutableArray<Reading> Readings { get; init; } = [];
+
+    /// <summary>The requests of the last five minutes.</summary>
+    public Durations GetRecent(DateTimeOffset now) =>
+        Readings.FirstOrDefault(reading => now - reading.At < ShownFor) is { } oldest
+            ? Total.Since(oldest.TotalBefore)!
+            : Durations.None;
+
+    /// <summary>Returns the writes of the last minute, or of more if that takes it to 50, with their time on blobnodes.
+    /// Blobs is the number of blobs that the cluster has stored meanwhile; null if unknown.</summary>
+    internal (Histogram Writes, double? Blobs) GetNewestWrites(DateTimeOffset now)
+    {
+        var (writes, blobs) = (Histogram.Empty, (double?)0);
+        for (var i = Readings.Length - 1; i >= 0 && now - Readings[i].At < Retention; i--)
+        {
+            if (writes.Count >= TrafficWindow.EnoughRequests && now - Readings[i].At >= TrafficWindow.Minute)
+            {
+                break;
+            }
+            (writes, blobs) = (writes.Add(Readings[i].WritesOnBlobnodes), blobs + Readings[i].Blobs);
+        }
+        return (writes, blobs);
+    }
+
+    /// <param name="read">The access services that have a new sample.</param>
+    internal ClientLatency Add(ImmutableArray<AccessRecord> read, TrafficSample newest, ClusterSnapshot snapshot)
+    {
+        var (all, onBlobnodes) = (Durations.None, Histogram.Empty);
+        foreach (var access in read)
+        {
+            if (access.NewDurations is { } durations && (durations.AreOnBlobnodes || !access.IsShared))
+            {
+                all = all.Add(durations);
+                onBlobnodes = durations.AreOnBlobnodes ? onBlobnodes.Add(durations.Writes) : onBlobnodes;
+            }
+        }
+        if (all.IsEmpty && Total.IsEmpty)
+        {
+            return this;
+        }
+        var blobs = newest.Length.TotalSeconds * snapshot.StoredBlobsPerSecond;
+        return new()
+        {
+            Total = Total.Add(all),
+            Readings =
+            [
+                .. Readings.SkipWhile(old => newest.At - old.At >= Retention),
+                new(newest.At, Total, onBlobnodes, blobs),
+            ],
+        };
+    }
+
+    private sealed record Reading(DateTimeOffset At, Durations TotalBefore, Histogram WritesOnBlobnodes, double? Blobs);
+}

@@ -1,0 +1,39 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Formatting;
+using Clustermgr.Sources.Access;
+
+namespace Clustermgr.Analysis.Conditions;
+
+/// <summary>Finds small writes that succeed, but take long.</summary>
+internal static class SlowClients
+{
+    /// <summary>Larger objects take long on a healthy cluster.</summary>
+    private const int MaxBlobsPerWrite = 2;
+
+    public static Condition Find(ClientRequests requests)
+    {
+        var (kind, snapshot) = (ConditionKind.ClientsSlow, requests.Snapshot);
+        var (writes, blobs) = requests.Latency.GetNewestWrites(snapshot.At);
+        if (writes.Count > 0 && (requests.Writes.Fails || requests.Reads.Fails))
+        {
+            return kind.Unknown;
+        }
+        var limit = snapshot.Settings.SlowWriteSeconds ?? kind.Ticket!.Seconds;
+        if (
+            writes.Count < TrafficWindow.EnoughRequests
+            || writes.FindQuantile(0.5) is not { } median
+            || median <= limit
+        )
+        {
+            return requests.IsStarting ? kind.Unknown : kind.No;
+        }
+        return blobs is null || requests.Counted.Any(access => access.IsShared)
+            ? kind.Unknown
+            : kind.Decide(blobs <= MaxBlobsPerWrite * writes.Count, () =>
+                [
+                    $"Writes are slow: over half take more than {Messages.Latency(limit!.Value)}.",
+                    "They succeed, and they are not large. Look for slow blobnodes, disks or links.",
+                ]
+            );
+    }
+}
