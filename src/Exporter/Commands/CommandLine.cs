@@ -51,6 +51,7 @@ internal static class CommandLine
             Setup.TestPageCommand.Create(),
             StatusCommand.Create(),
             HistoryCommand.Create(),
+            ReportCommand.Create(),
             RunbookCommand.Create(),
             RehearseCommand.Create(),
             TaskCommand.Create(),

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Clustermgr.Configuration;
@@ -56,11 +57,17 @@ internal sealed class ExporterClient(ExporterAddress address, TimeSpan timeout, 
     public Task<IncidentList> GetIncidentsAsync(string query, CancellationToken ct) =>
         GetAsync($"{ApiEndpoints.Incidents}?{query}", HistoryJson.Default.IncidentList, ct);
 
+    public Task<JsonObject> GetJsonAsync(string path, CancellationToken ct) =>
+        GetAsync(path, ExporterJson.Default.JsonObject, ct);
+
+    public async Task<string> GetTextAsync(string path, CancellationToken ct) =>
+        Encoding.UTF8.GetString(await SendAsync(HttpMethod.Get, path, ct));
+
     public Task<ExporterDocument> GetExporterAsync(CancellationToken ct) =>
         GetAsync(ExporterDocument.Path, ExporterJson.Default.ExporterDocument, ct);
 
-    public async Task<string> GetMetricsAsync(string path, string cluster, CancellationToken ct) =>
-        Encoding.UTF8.GetString(await SendAsync(HttpMethod.Get, $"{path}?cluster={Uri.EscapeDataString(cluster)}", ct));
+    public Task<string> GetMetricsAsync(string path, string cluster, CancellationToken ct) =>
+        GetTextAsync($"{path}?cluster={Uri.EscapeDataString(cluster)}", ct);
 
     public Task RaiseTestPageAsync(string cluster, Guid id, CancellationToken ct) =>
         SendAsync(HttpMethod.Put, $"{WebPaths.TestPage}?cluster={Uri.EscapeDataString(cluster)}&id={id:N}", ct);
@@ -199,5 +206,6 @@ internal sealed record ApiIncident(string Harm);
 [JsonSerializable(typeof(AlertListDocument))]
 [JsonSerializable(typeof(ApiClusterList))]
 [JsonSerializable(typeof(ApiError))]
+[JsonSerializable(typeof(JsonObject))]
 [JsonSerializable(typeof(ExporterDocument))]
 internal sealed partial class ExporterJson : JsonSerializerContext;

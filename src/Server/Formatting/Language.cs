@@ -21,4 +21,12 @@ internal sealed class Language(string code, Func<string[]> readLines)
     public IReadOnlyDictionary<string, string> Table => _table.Value;
 
     public string GetFormat(Message message) => Table.GetValueOrDefault(message.Key, message.English);
+
+    /// <summary>Translates a message into plain text.</summary>
+    public string Format(Message message) =>
+        string.Format(
+            CultureInfo.InvariantCulture,
+            GetFormat(message),
+            [.. message.Arguments.Select(argument => argument is Message inner ? Format(inner) : argument)]
+        );
 }

@@ -504,4 +504,109 @@ internal static class UiMessages
     public static Message NoPastIncident => Of($"No past incidents.");
     public static Message OlderIncidents => Of($"Older ones are listed by");
     public static Message NoSuchIncident => Of($"No such incident: incidents are kept for 30 days");
+
+    public static Message HasRestarted(string role) => Of($"{role} has restarted");
+
+    public static Message ExporterStarted(string version) => Of($"the exporter {version} has started");
+
+    public static Message ExporterRestarted(string version, string time) =>
+        Of($"the exporter {version} has started; the last observation before was at {time} UTC");
+
+    public static Message ExporterPaused(string time) =>
+        Of($"nothing was observed since {time} UTC: the exporter was frozen, or its clock jumped");
+
+    public static Message Reloaded => Of($"reloaded by the exporter");
+
+    public static Message AtSomeTimeAfter(Message change, string time) =>
+        Of($"{change}, at some time after {time} UTC");
+
+    public static Message LeaderIsNow(Message member) => Of($"leader is {member}");
+
+    public static Message MembersAre(string nodes) => Of($"the members are the nodes {nodes}");
+
+    public static Message Named(Message name, Message value) => Of($"{name}: {value}");
+
+    public static Message AtTime(string time, Message text) => Of($"{time} {text}");
+
+    public static Message Report => Of($"Report");
+
+    public static Message ReportTitle(string from, string to) => Of($"Report from {from} to {to} UTC");
+
+    public static Message ReportLine(string cluster, Message verdict, Message incidents) =>
+        Of($"{cluster}: {verdict}; {incidents}");
+
+    public static Message InThePartSeen(Message incidents) => Of($"{incidents} in the part that was seen");
+
+    public static Message ReportNow => Of($"Now");
+
+    public static Message ReportPeriod => Of($"The period");
+
+    public static Message ReportChanges => Of($"Changes");
+
+    public static Message ReportCapacity => Of($"Capacity");
+
+    public static Message OpenPages => Of($"Page");
+
+    public static Message OpenTickets => Of($"Ticket");
+
+    public static Message TasksOff => Of($"Tasks that are off");
+
+    public static Message RepairsAndDrops => Of($"Repair or drop");
+
+    public static Message DisksToPull => Of($"May be pulled, and not replaced");
+
+    public static Message DiskAt(string id, string host, string path) => Of($"disk {id}, {path} on {host}");
+
+    public static Message DiskUnderWay(Message disk, Message state, object done, object total, Message outlook) =>
+        Of($"{disk}, {state}: {done} of {total} units; {outlook}");
+
+    public static Message SeenWhole => Of($"The exporter has seen the whole period.");
+
+    public static Message NotSeen(string time, string ranges) =>
+        Of($"Partial: the exporter has not seen {time} of the period, or no longer holds it: {ranges}");
+
+    public static Message SomeWereDeleted =>
+        Of($"Partial: some incidents or changes may have been deleted for lack of room.");
+
+    public static Message IncidentsOfPeriod => Of($"Incidents");
+
+    public static Message FailedDisksOfPeriod => Of($"Failed disks");
+
+    public static Message DisksOfHost(int count, string host, string ids) => Of($"{count} on {host} ({ids})");
+
+    public static Message IncidentsOfCause(int count, string cause, Message worst, Message failures) =>
+        Of($"{count} × {cause}, the worst “{worst}”; {failures}");
+
+    public static Message NoFailureSeen => Of($"no client was seen to fail");
+
+    public static Message ClientsFailedFor(double minutes) => Of($"clients failed for {minutes} min");
+
+    public static Message ClientsFailedAbout(double minutes) =>
+        Of($"clients failed for about {minutes} min, which is inferred, not measured");
+
+    public static Message AndEstimated(double minutes) => Of($"and for about {minutes} min more, which is inferred");
+
+    public static Message NoneSeen => Of($"none seen");
+
+    public static Message NoneAtAll => Of($"none");
+
+    public static Message MoreChanges(int count) =>
+        Of($"and {count} earlier ones: clustermgr-exporter history --changes");
+
+    public static Message SpaceInUse(string used, string total, string writable) =>
+        Of($"{used} of {total} raw space are used, and clients can write {writable} more.");
+
+    public static Message Forecast(string growth, Message basis, double days, string date) =>
+        Of($"Forecast: at {growth} a day, the rate of {basis}, it is full in {days} days, on {date}.");
+
+    public static Message ByLastHour => Of($"the last hour");
+
+    public static Message ByBusiestDay => Of($"the busiest recent day");
+
+    public static Message NoForecast =>
+        Of($"No forecast: the exporter has seen no growth, or has not run for long enough.");
+
+    public static Message FullestIdc => Of($"IDC with the smallest share of free chunks");
+
+    public static Message IdcHasFree(string idc, double percent) => Of($"{idc}, {percent}%");
 }

@@ -25,6 +25,13 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     private readonly char[] _minutes = (saved?.Minutes ?? "").PadLeft(Minutes, NoData)[^Minutes..].ToCharArray();
     private ClientCan _answer;
     private DateTimeOffset? _canaryFailedAt;
+    private bool _hadQuorum;
+
+    /// <summary>The last observations before and during the latest loss of the quorum. An estimate stays between
+    /// them.</summary>
+    private DateTimeOffset? _quorumLostAfter,
+        _quorumLackedAt,
+        _observedAt;
 
     /// <summary>The end of the period before <see cref="Failure"/>, which no later period may overlap.</summary>
     private DateTimeOffset _previousEnd;
@@ -73,11 +80,12 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         DateTimeOffset now
     )
     {
+        TrackQuorum(snapshot);
         var (fails, at) = counted is null ? FindFailure(answer, snapshot) : (true, counted.From);
         at = at < since ? since : at;
         if (fails is true)
         {
-            Extend(at ?? now, counted?.To ?? now);
+            Extend(at ?? now, counted?.To ?? now, isEstimated: counted is null);
         }
         else if (fails is false && IsFailing && Failure!.To >= since && at >= Failure.From)
         {
@@ -104,18 +112,27 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         return changed;
     }
 
-    private void Extend(DateTimeOffset from, DateTimeOffset to)
+    private void TrackQuorum(ClusterSnapshot snapshot)
+    {
+        var hasQuorum = !snapshot.AreAllMembersDown && snapshot.LinearizableReadUp is not false;
+        _quorumLostAfter = _hadQuorum && !hasQuorum ? _observedAt : _quorumLostAfter;
+        _quorumLackedAt = hasQuorum ? _quorumLackedAt : snapshot.At;
+        (_hadQuorum, _observedAt) = (hasQuorum, snapshot.At);
+    }
+
+    private void Extend(DateTimeOffset from, DateTimeOffset to, bool isEstimated)
     {
         if (Failure is { } last && (IsFailing || (from >= last.From && from - last.To < MaxFailureGap)))
         {
             from = from < last.From ? from : last.From;
+            isEstimated &= last.Estimated;
         }
         else
         {
             _previousEnd = Failure?.To is { } end && end < to ? end : default;
         }
         from = from > _previousEnd ? from : _previousEnd;
-        Failure = new(from, to > from ? to : from);
+        Failure = new(from, to > from ? to : from) { Estimated = isEstimated };
     }
 
     /// <summary>Determines whether clients fail, apart from their counted requests. Prefers the canary's raw results,
@@ -135,14 +152,28 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
         {
             var began = failed.Min(last => last.At - last.Took);
             _canaryFailedAt = failed.Max(last => last.At);
-            return (true, Between(tries!.Select(history => history.LastSuccess).Where(at => at <= began).Max(), began));
+            var worked = tries!.Select(history => history.LastSuccess).Where(at => at <= began).Max();
+            return (
+                true,
+                _quorumLostAfter > worked && _quorumLostAfter <= began
+                    ? snapshot.ToWallClock(_quorumLostAfter)
+                    : Between(worked, began)
+            );
         }
         if (tries is null or [])
         {
             return (answer is null ? null : answer.Answer != ClientCan.Yes, null);
         }
         return tried is [_, ..]
-            ? (false, _canaryFailedAt is null ? null : Between(_canaryFailedAt, snapshot.At))
+            ? (
+                false,
+                _canaryFailedAt is null
+                    ? null
+                    : Between(
+                        _hadQuorum && _quorumLackedAt > _canaryFailedAt ? _quorumLackedAt : _canaryFailedAt,
+                        snapshot.At
+                    )
+            )
             : (null, null);
 
         DateTimeOffset Between(DateTimeOffset? from, DateTimeOffset to) =>

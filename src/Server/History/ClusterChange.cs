@@ -1,8 +1,9 @@
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 
-/// <param name="Kind">leader, member, quorum, disk, switch, clients or finding.</param>
+/// <param name="Kind">leader, member, quorum, disk, switch, process, exporter, clients or finding.</param>
 /// <param name="Subject">The member, disk or switch; empty for the whole cluster.</param>
 /// <param name="Bad">True for a failure; false for a recovery or a neutral change.</param>
 /// <param name="Text">Describes the event. For a disk, the text follows the disk id.</param>
@@ -10,6 +11,8 @@ internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Mess
 {
     public const string Disk = "disk",
         Clients = "clients",
+        Process = "process",
+        Exporter = "exporter",
         Alert = "finding";
 
     /// <summary>The text of the event, readable without the subject in front of it.</summary>
@@ -20,4 +23,20 @@ internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Mess
 
     /// <summary>Which part of the subject changed, when several parts change independently.</summary>
     public string Part { get; init; } = "";
+
+    /// <summary>Whether the change is stored in the <see cref="ChangeJournal"/>.</summary>
+    public bool IsKept { get; init; }
+
+    /// <summary>The last observation before a time that the exporter has not seen, and in which the change lies; null
+    /// if it saw the change.</summary>
+    public DateTimeOffset? After { get; init; }
+
+    /// <summary>The blobnode of a disk that has failed; null for any other change.</summary>
+    public string? FailedOn { get; init; }
+
+    /// <summary>The text with its subject in front.</summary>
+    public Message Words =>
+        Subject.Length == 0
+            ? Text
+            : UiMessages.Named(Kind == Disk ? UiMessages.DiskId(Subject) : Message.Verbatim(Subject), Text);
 }

@@ -30,6 +30,14 @@ internal static class ClusterChanges
         {
             changes.AddRange(DiskChanges(old.Disks, now.Disks));
         }
+        if (
+            old.HostChunks is not null
+            && now.HostChunks is not null
+            && !ReferenceEquals(old.HostChunks, now.HostChunks)
+        )
+        {
+            changes.AddRange(ReadOnlyChanges(old, now));
+        }
         if (!ReferenceEquals(old.DiskIo, now.DiskIo))
         {
             changes.AddRange(HealthChanges(before.Storage.Health, after.Storage.Health, now));
@@ -65,7 +73,7 @@ internal static class ClusterChanges
             (_, null) => UiMessages.MemberNeverUp(why),
             _ => UiMessages.MemberWentDown(lasted, why),
         };
-        return new("member", now.Name, !now.Up, text);
+        return new("member", now.Name, !now.Up, text) { IsKept = old.Outcome is not null && old.Up != now.Up };
     }
 
     private static ClusterChange? SchemaChange(MemberRecord old, MemberRecord now)
@@ -91,11 +99,14 @@ internal static class ClusterChanges
         var was = old.LastNamedLeader is { } before and not 0 ? FormatName(old, before) : null;
         if (leader == 0)
         {
-            return new("leader", "", true, was is null ? UiMessages.NoLeader : UiMessages.LeaderLost(was));
+            return new("leader", "", true, was is null ? UiMessages.NoLeader : UiMessages.LeaderLost(was))
+            {
+                IsKept = was is not null,
+            };
         }
         var (name, term) = (FormatName(now, leader), Leadership.HighestTerm(now));
         var text = was is null ? UiMessages.LeaderIs(name, term) : UiMessages.LeaderChanged(was, name, term);
-        return new("leader", "", false, text);
+        return new("leader", "", false, text) { IsKept = old.LastNamedLeader is not null };
     }
 
     private static ClusterChange? QuorumChange(bool? wasUp, bool? isUp) =>
@@ -124,7 +135,18 @@ internal static class ClusterChanges
                 state = UiMessages.StateWas(state, isFinished ? UiMessages.ForAtLeast(previous, lasted) : previous);
             }
 
-            yield return DiskEnters(record.Disk, state, record.State is DiskState.Broken or DiskState.Repairing);
+            var isNew = !old.FailedAt.ContainsKey(record.Disk.Id) && now.FailedAt.ContainsKey(record.Disk.Id);
+            yield return DiskEnters(record.Disk, state, record.State is DiskState.Broken or DiskState.Repairing) with
+            {
+                // A list that is read for the first time, or again after an outage, has old states too.
+                IsKept =
+                    other is not null
+                    || (
+                        old.Counts.ContainsKey(record.State)
+                        && !old.FirstSeen.ContainsKey((record.Disk.Id, record.State))
+                    ),
+                FailedOn = isNew ? record.Disk.Host : null,
+            };
         }
         if (now.Truncated)
         {
@@ -133,8 +155,28 @@ internal static class ClusterChanges
         // Skip disks whose list is stale: their state is unknown.
         foreach (var record in was.Values.Where(record => now.Has(record.State)))
         {
-            yield return DiskLeaves(record.Disk, Message.ForState(record.State.Name));
+            yield return DiskLeaves(record.Disk, Message.ForState(record.State.Name)) with
+            {
+                IsKept = true,
+            };
         }
+    }
+
+    private static IEnumerable<ClusterChange> ReadOnlyChanges(ClusterSnapshot old, ClusterSnapshot now)
+    {
+        var (before, after) = (old.ReadOnlyDisks.ToList(), now.ReadOnlyDisks.ToList());
+        var state = Message.ForState("read-only");
+        return
+        [
+            .. from added in after.ExceptBy(before.Select(one => one.Disk.Id), one => one.Disk.Id)
+            select Create(added.Disk.Id, UiMessages.DiskIs(state, added.Host.Host, added.Disk.Path, added.Host.Idc)),
+            .. from gone in before.ExceptBy(after.Select(one => one.Disk.Id), one => one.Disk.Id)
+            where !now.Disks.All.Any(record => record.Disk.Id == gone.Disk.Id)
+            select Create(gone.Disk.Id, UiMessages.DiskIsNoLonger(state, gone.Host.Host, gone.Disk.Path)),
+        ];
+
+        static ClusterChange Create(ulong disk, Message text) =>
+            new(ClusterChange.Disk, $"{disk}", false, text) { Part = "read-only", IsKept = true };
     }
 
     private static IEnumerable<ClusterChange> HealthChanges(DiskHealths old, DiskHealths now, ClusterSnapshot snapshot)
@@ -152,7 +194,7 @@ internal static class ClusterChanges
         static Message GetState(UnhealthyDisk disk) => Message.ForState(LabelNames.ToLabel(disk.Health));
     }
 
-    private static ClusterChange DiskEnters(DiskReading disk, Message state, bool isBad) =>
+    public static ClusterChange DiskEnters(DiskReading disk, Message state, bool isBad) =>
         new(ClusterChange.Disk, $"{disk.Id}", isBad, UiMessages.DiskIs(state, disk.Host, disk.Path, disk.Idc));
 
     private static ClusterChange DiskLeaves(DiskReading disk, Message state) =>
@@ -174,10 +216,13 @@ internal static class ClusterChanges
         }
         var text = UiMessages.SwitchIs(Message.ForState(LabelNames.ToLabel(state)), raw);
         var was = Message.ForState(LabelNames.ToLabel(TaskSwitches.GetState(now.Key, old.LastKnown)));
-        return new("switch", now.Key, state == SwitchState.Ineffective, first ? text : UiMessages.StateWas(text, was));
+        return new("switch", now.Key, state == SwitchState.Ineffective, first ? text : UiMessages.StateWas(text, was))
+        {
+            IsKept = !first,
+        };
     }
 
-    private static Message FormatName(ClusterSnapshot snapshot, ulong node)
+    public static Message FormatName(ClusterSnapshot snapshot, ulong node)
     {
         var name = snapshot.Members.FirstOrDefault(member => member.NodeId == node)?.Name
             ?? snapshot.Members.FirstOrDefault(member => member.Reading?.Raft.Leader == node)?.Reading!.LeaderHost;

@@ -27,6 +27,9 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
 
     public IncidentRecorder Incidents { get; } = incidents ?? new(cluster, _ => { });
 
+    /// <summary>Keeps the changes across restarts; null to keep none.</summary>
+    public ChangeJournal? Journal { get; init; }
+
     /// <summary>The offset that converts the stored monotonic times to wall-clock time.</summary>
     private TimeSpan _wallOffset;
 
@@ -46,7 +49,12 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
             {
                 _events.Dequeue();
             }
-            _events.Enqueue(new(sequence.Next(at), at, cluster, kept));
+            var entry = new ClusterEvent(sequence.Next(at), at, cluster, kept);
+            _events.Enqueue(entry);
+            if (change.IsKept)
+            {
+                Journal?.Add(entry with { At = at + _wallOffset });
+            }
         }
     }
 
@@ -109,6 +117,12 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
             return [.. _samples.Select(sample => sample with { At = sample.At + _wallOffset })];
         }
     }
+
+    /// <summary>Returns <see cref="Events"/> together with the stored changes, in the order of their IDs.</summary>
+    public IEnumerable<ClusterEvent> EventsAndChanges(ulong after = 0) =>
+        Events(after)
+            .UnionBy((Journal?.List(cluster) ?? []).Where(entry => entry.Id > after), entry => entry.Id)
+            .OrderBy(entry => entry.Id);
 
     /// <summary>Returns the events after an event ID, oldest first, with wall-clock times.</summary>
     public ImmutableArray<ClusterEvent> Events(ulong after = 0)

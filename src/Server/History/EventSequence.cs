@@ -14,4 +14,7 @@ internal sealed class EventSequence
         var micros = (at - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
         return _last = Math.Max(_last + 1, (ulong)Math.Max(0, micros));
     }
+
+    /// <summary>Continues after the ID of a stored event, even if the clock was set back.</summary>
+    public void Skip(ulong id) => _last = Math.Max(_last, id);
 }

@@ -10,10 +10,11 @@ namespace ClustermgrExporter.History;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true,
-    Converters = [typeof(TimeConverter), typeof(ImpactConverter)]
+    Converters = [typeof(TimeConverter), typeof(ImpactConverter), typeof(MessageConverter)]
 )]
 [JsonSerializable(typeof(IncidentList))]
 [JsonSerializable(typeof(HistoryLine))]
+[JsonSerializable(typeof(ChangeDocument))]
 internal sealed partial class HistoryJson : JsonSerializerContext
 {
     private sealed class ImpactConverter()

@@ -57,6 +57,14 @@ internal sealed class IncidentArchive(TimeProvider time)
             )
             .OrderByDescending(record => record.Begin);
 
+    /// <summary>Returns a test for whether a cluster may have lost incidents to a limit.</summary>
+    public Predicate<string> FindFull()
+    {
+        var isFull = Finished.Sum(incident => (long)incident.Line.Length) > MaxBytes * 0.99;
+        var counts = Finished.CountBy(incident => incident.Record.Cluster).ToDictionary();
+        return cluster => isFull || counts.GetValueOrDefault(cluster) >= MaxPerCluster;
+    }
+
     public void Add(IncidentRecord record) =>
         Add([new(record, new HistoryLine(HistoryFiles.Version, record).Serialize())]);
 

@@ -91,7 +91,9 @@ internal static partial class IncidentMarkdown
             : string.Join(
                 "; ",
                 failures.Select(range =>
-                    $"{FormatTime(range.From)} to {FormatTime(range.To)} ({DurationText.FormatRough(range.To - range.From)})"
+                    $"{FormatTime(range.From)} to {FormatTime(range.To)} "
+                    + $"({DurationText.FormatRough(range.To - range.From)}"
+                    + (range.Estimated ? ", estimated)" : ")")
                 )
             );
 
@@ -112,12 +114,15 @@ internal static partial class IncidentMarkdown
                 : (TimelineEntry[])[new(incident.End, "End of this incident")],
         ];
 
-    private static TimelineEntry[] ListEnds(TimeRange range, string requests) =>
-        [new(range.From, $"Start of failing client {requests}"), new(range.To, $"Last failing client {requests}")];
+    private static TimelineEntry[] ListEnds(TimeRange range, string requests)
+    {
+        var what = range.Estimated ? $"{requests} (estimated)" : requests;
+        return [new(range.From, $"Start of failing client {what}"), new(range.To, $"Last failing client {what}")];
+    }
 
     /// <summary>Escapes Markdown syntax, because names and error messages from a cluster are untrusted.</summary>
-    private static string Escape(string text) => Syntax().Replace(Printable.From(text), @"\$0");
+    public static string Escape(string text) => Syntax().Replace(Printable.From(text), @"\$0");
 
-    [GeneratedRegex(@"[\\|<>\[\]*`&~]")]
+    [GeneratedRegex(@"[\\|<>\[\]*`&~]|^[#+-]|(?<![\p{L}\d])_|_(?![\p{L}\d])")]
     private static partial Regex Syntax();
 }

@@ -45,6 +45,12 @@ internal sealed record IncidentRecord(
     public TimeSpan? GetWritesFailedFor() =>
         WriteFailures.IsEmpty ? null : TimeSpan.FromTicks(WriteFailures.Sum(range => (range.To - range.From).Ticks));
 
+    /// <summary>The same as text, with a leading "~" if the time is an estimate.</summary>
+    public string? DescribeWritesFailedFor() =>
+        GetWritesFailedFor() is { } time
+            ? (WriteFailures.Any(range => range.Estimated) ? "~" : "") + DurationText.FormatRough(time)
+            : null;
+
     /// <summary>Lists the subjects if there are several, because the title names only one.</summary>
     public string DescribeSubjects() =>
         Subjects.Length switch

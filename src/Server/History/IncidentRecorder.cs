@@ -23,6 +23,13 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     /// <summary>The time needed after a restart to detect the slowest condition, a stalled repair, again.</summary>
     private static readonly TimeSpan RediscoveredWithin = Thresholds.StalledAfter + (2 * SettleTime);
 
+    /// <summary>A fault of another subject that lasts this long is an incident of its own.</summary>
+    private static readonly TimeSpan SplitAfter = TimeSpan.FromMinutes(5);
+
+    /// <summary>A slow rolling restart would otherwise push the stored incidents out, one host after the
+    /// other.</summary>
+    private const int MaxSplits = 2;
+
     private readonly Lock _lock = new();
     private readonly ClientHealth _writes = new(tries => tries.Put, saved?.Writes),
         _reads = new(tries => tries.Get, saved?.Reads);
@@ -120,7 +127,12 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
                 .ToLookup(incident =>
                     Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis.Snapshot, now)
                 );
-            _open.ForEach(open => open.Update([.. present[open]], now));
+            foreach (var open in _open.ToList())
+            {
+                TrackSuccessor(open, [.. present[open]], analysis.Snapshot, now);
+                open.Update([.. present[open]], now);
+                SplitIfDue(open, now);
+            }
             AddFailures(analysis.Clients.Requests, now);
             if (_open.MaxBy(open => (open.IsUrgent, open.ChangedAt)) is not { } current)
             {
@@ -288,7 +300,55 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
                     && !analysis.FoundIncidents.Any(found => open.Record.Causes.Contains(found.Cause))
         );
 
+    /// <summary>Notes when a fault of another subject follows the one that has ended.</summary>
+    private void TrackSuccessor(
+        OpenIncident open,
+        ImmutableArray<Incident> present,
+        ClusterSnapshot snapshot,
+        DateTimeOffset now
+    )
+    {
+        if (present.FirstOrDefault(OpenIncident.IsFault) is not { } fault)
+        {
+            open.Next = null;
+            return;
+        }
+        var culprits = present.Where(OpenIncident.IsFault).SelectMany(incident => incident.Culprits).ToList();
+        if (
+            !open.HasFault
+            && open is { Culprits.Count: > 0, Splits: < MaxSplits, IsUnconfirmed: false }
+            && culprits.Count > 0
+            && !open.Culprits.Overlaps(culprits)
+        )
+        {
+            open.Next = new(Create(fault, snapshot, now, open.Splits + 1), open.Record);
+        }
+        open.Next?.Incident.Update(present, now);
+    }
+
+    private void SplitIfDue(OpenIncident open, DateTimeOffset now)
+    {
+        if (open.Next is var (next, earlier) && now - next.Record.Begin >= SplitAfter)
+        {
+            next.TakeOver(open, earlier);
+            _open[_open.IndexOf(open)] = next;
+            finish(new OpenIncident(earlier).Finish());
+            _closedUntil = earlier
+                .WriteFailures.Concat(earlier.ReadFailures)
+                .Select(range => range.To)
+                .Append(_closedUntil)
+                .Max();
+        }
+    }
+
     private OpenIncident Open(Incident first, ClusterSnapshot snapshot, DateTimeOffset now)
+    {
+        var open = Create(first, snapshot, now, splits: 0);
+        _open.Add(open);
+        return open;
+    }
+
+    private OpenIncident Create(Incident first, ClusterSnapshot snapshot, DateTimeOffset now, int splits)
     {
         var begin = snapshot.ToWallClock(first.Since);
         // A fault that outlasts an outage is recorded again with its old beginning, which the outage's id may hold.
@@ -299,13 +359,13 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             .Select(time => IncidentId.Create(cluster, first.Cause, time))
             .First(candidate => !IsFinished(candidate) && !_open.Exists(other => other.Record.Id == candidate));
         var open = OpenIncident.Create(id, cluster, first, begin);
+        open.Splits = splits;
         open.ChangedAt = now;
         open.CouldFailClientsAt = FaultAreas.CanFailClients(first.Cause) ? now : null;
         if (_gap is { } gap && now - gap.To < SettleTime)
         {
             open.AddUnobserved(gap);
         }
-        _open.Add(open);
         return open;
     }
 

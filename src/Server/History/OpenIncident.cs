@@ -39,6 +39,19 @@ internal sealed class OpenIncident(IncidentRecord record)
     /// <summary>When failing clients were last attributed to a cause of this incident.</summary>
     public DateTimeOffset? BlamedAt { get; private set; }
 
+    /// <summary>A fault of another subject that began after this one had ended. If it lasts, it is recorded
+    /// separately.</summary>
+    public Successor? Next { get; set; }
+
+    /// <summary>How many incidents have been split off before this one, without a quiet minute between them.</summary>
+    public int Splits { get; set; }
+
+    /// <summary>The subjects of the current fault, or of the last one.</summary>
+    public HashSet<string> Culprits { get; } = [];
+
+    /// <summary>Whether a fault is present, and not only a symptom or a recovery.</summary>
+    public bool HasFault => _present.Any(IsFault);
+
     public bool IsUrgent => _present.Any(incident => incident.IsUrgent);
 
     public static OpenIncident Create(string id, string cluster, Incident first, DateTimeOffset begin)
@@ -69,9 +82,44 @@ internal sealed class OpenIncident(IncidentRecord record)
         );
     }
 
+    public static bool IsFault(Incident incident) => !incident.IsRecovery && !FaultAreas.IsSymptom(incident.Cause);
+
+    /// <summary>Takes over what was added to an incident since its earlier state.</summary>
+    public void TakeOver(OpenIncident whole, IncidentRecord earlier)
+    {
+        var all = whole.Record;
+        (_lastEvent, ChangedAt) = (whole._lastEvent, whole.ChangedAt);
+        Record = Record with
+        {
+            WriteFailures = Cut(all.WriteFailures, earlier.WriteFailures),
+            ReadFailures = Cut(all.ReadFailures, earlier.ReadFailures),
+            Unobserved = all.Unobserved.RemoveRange(earlier.Unobserved),
+            Events = all.Events.RemoveRange(earlier.Events),
+            FailedRequests = all.FailedRequests is var (writes, reads)
+                ? new(writes - (earlier.FailedRequests?.Writes ?? 0), reads - (earlier.FailedRequests?.Reads ?? 0))
+                : null,
+        };
+
+        static ImmutableArray<TimeRange> Cut(ImmutableArray<TimeRange> ranges, ImmutableArray<TimeRange> taken)
+        {
+            var end = taken.IsEmpty ? default : taken[^1].To;
+            return
+            [
+                .. ranges
+                    .Where(range => range.To > end)
+                    .Select(range => range.From < end ? range with { From = end } : range),
+            ];
+        }
+    }
+
     /// <param name="present">The incident's currently detected causes, worst first.</param>
     public void Update(ImmutableArray<Incident> present, DateTimeOffset now)
     {
+        if (present.Any(IsFault))
+        {
+            Culprits.RemoveWhere(_ => !HasFault);
+            Culprits.UnionWith(present.Where(IsFault).SelectMany(incident => incident.Culprits));
+        }
         var changed = present.RemoveAll(incident => _present.Any(known => IsSameExceptForTheShare(known, incident)));
         if (!changed.IsEmpty || present.Length != _present.Length)
         {
@@ -235,3 +283,6 @@ internal sealed class OpenIncident(IncidentRecord record)
         return items.RemoveAt(maxItems / 2).Add(item);
     }
 }
+
+/// <param name="Earlier">The record of the first incident, as it was when the second began.</param>
+internal sealed record Successor(OpenIncident Incident, IncidentRecord Earlier);

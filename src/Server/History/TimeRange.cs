@@ -1,3 +1,11 @@
+using System.Text.Json.Serialization;
+
 namespace ClustermgrExporter.History;
 
-internal sealed record TimeRange(DateTimeOffset From, DateTimeOffset To);
+internal sealed record TimeRange(DateTimeOffset From, DateTimeOffset To)
+{
+    /// <summary>True for failures of clients that no access service has counted: their times come from a canary, or
+    /// from the state of the cluster.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Estimated { get; init; }
+}

@@ -251,6 +251,10 @@ internal sealed class ActiveConfig : IAsyncDisposable
         {
             return new(result.Warnings, errors);
         }
+        if (isFullReload)
+        {
+            _registry.Changes.AddReload();
+        }
         _config = config;
         _files.IsValid = true;
         _reload = isFullReload ? result.Reload : _reload;

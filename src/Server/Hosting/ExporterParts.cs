@@ -61,6 +61,8 @@ internal sealed class ExporterParts : IAsyncDisposable
 
     public ProcessFile CreateProcessFile() => new(_storage!, Registry, _setup.Time);
 
+    public ChangeFile CreateChangeFile() => new(_storage!, Registry, _setup.Time);
+
     public HistoryFiles CreateHistoryFiles() => new(_storage!, Registry.Incidents, _setup.Time, _setup.Log);
 
     public async ValueTask DisposeAsync()

@@ -20,6 +20,7 @@ internal static class ExporterServices
                 services.AddHostedService(all => GetParts(all).CreateFaultFile());
                 services.AddHostedService(all => GetParts(all).CreateProcessFile());
                 services.AddHostedService(all => GetParts(all).CreateHistoryFiles());
+                services.AddHostedService(all => GetParts(all).CreateChangeFile());
             }
             services.AddHostedService<PollingService>();
         }

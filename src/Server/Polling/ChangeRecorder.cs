@@ -1,5 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Verdicts;
 
@@ -10,6 +12,11 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
 {
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
 
+    /// <summary>A longer pause between two polls, beyond their interval, is a time that was not observed.</summary>
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(2);
+
+    private readonly RestartWatch _restarts = new();
+    private bool _knowsAllFacts;
     private ClusterAnalysis _analysis = start;
     private PageList _paged = start.Memory.Paging;
     private bool _hasChanged = true;
@@ -21,11 +28,14 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
     public void Record(ClusterAnalysis before, ClusterAnalysis after)
     {
         var found = ClusterChanges.Between(before, after);
+        found.AddRange(_restarts.Find(before.Snapshot, after.Snapshot));
+        found.AddRange(ObserveFacts(before, after, hasChanged: found.Count > 0));
         if ((after.Snapshot.At - _unobservedSince)?.Duration() >= Round)
         {
             ObserveClients();
         }
         _analysis = after;
+        history.Add(after);
         Add(found);
         _unobservedSince ??= after.Snapshot.At;
         var isNews = found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;
@@ -34,7 +44,6 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
         {
             ObserveClients();
         }
-        history.Add(after);
     }
 
     public void Record(AlertList alerts)
@@ -53,6 +62,30 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
     {
         ObserveClients();
         return Interlocked.Exchange(ref _hasChanged, false);
+    }
+
+    private List<ClusterChange> ObserveFacts(ClusterAnalysis before, ClusterAnalysis after, bool hasChanged)
+    {
+        var (old, now) = (before.Snapshot, after.Snapshot);
+        var haveMembersChanged =
+            old.Members != now.Members
+            && !old.Members.Zip(now.Members).All(pair => HaveSamePeers(pair.First, pair.Second));
+        var changes =
+            hasChanged || haveMembersChanged || !_knowsAllFacts
+                ? history.Journal?.Observe(now, out _knowsAllFacts) ?? []
+                : [];
+        if (old.PolledOnce && now.WallClockAt - old.WallClockAt > history.Incidents.MaxInterval + MaxPause)
+        {
+            var text = UiMessages.ExporterPaused(IncidentMarkdown.FormatTime(old.WallClockAt));
+            changes.Add(new(ClusterChange.Exporter, "", false, text) { IsKept = true, After = old.WallClockAt });
+        }
+        return changes;
+
+        static bool HaveSamePeers(MemberRecord first, MemberRecord second) =>
+            ReferenceEquals(first.Reading, second.Reading)
+            || (first.Reading?.Raft.Peers ?? [])
+                .Select(peer => (peer.Id, peer.Learner))
+                .SequenceEqual((second.Reading?.Raft.Peers ?? []).Select(peer => (peer.Id, peer.Learner)));
     }
 
     /// <summary>Records whether clients can write and read. That runs most stages of the analysis, so routine responses

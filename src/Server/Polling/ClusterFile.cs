@@ -19,8 +19,12 @@ internal abstract class ClusterFile<T>(
 
     private readonly Lock _writing = new();
     private byte[] _saved = [];
+    private int? _savedRevision;
 
     protected ClusterRegistry Registry => registry;
+
+    /// <summary>A number that changes with the content; null if only a comparison can tell.</summary>
+    protected virtual int? Revision => null;
 
     protected DateTimeOffset WrittenAt => storage.GetWriteTime(name);
 
@@ -65,10 +69,15 @@ internal abstract class ClusterFile<T>(
 
         try
         {
-            var text = JsonSerializer.SerializeToUtf8Bytes(Create(), type);
-            if (!text.SequenceEqual(_saved) && storage.TryWrite(name, text))
+            var revision = Revision;
+            if (revision is not null && revision == _savedRevision)
             {
-                _saved = text;
+                return;
+            }
+            var text = JsonSerializer.SerializeToUtf8Bytes(Create(), type);
+            if (text.SequenceEqual(_saved) || storage.TryWrite(name, text))
+            {
+                (_saved, _savedRevision) = (revision is null ? text : [], revision);
             }
         }
         finally

@@ -49,6 +49,8 @@ internal sealed class ClusterRegistry(
 
     public IncidentArchive Incidents { get; } = new(time);
 
+    public ChangeJournal Changes => LazyInitializer.EnsureInitialized(ref field, () => new(EventSequence, time));
+
     public ProcessLists Processes { get; } = new();
 
     /// <summary>The faults that the previous process saved, until the first pollers have taken them over.</summary>
@@ -193,7 +195,10 @@ internal sealed class ClusterRegistry(
         start = Restored.FirstOrDefault(saved => saved.Cluster == cluster.Name)?.Restore(start) ?? start;
         var history = continues
             ? before!.Publication.History
-            : new ClusterHistory(cluster.Name, EventSequence, Incidents.GetRecorder(cluster.Name));
+            : new ClusterHistory(cluster.Name, EventSequence, Incidents.GetRecorder(cluster.Name))
+            {
+                Journal = Changes,
+            };
         history.Incidents.MaxInterval = (2 * config.PollInterval) + config.Timeout;
         var publication = new ClusterPublication(start, history, new ChangeLog(log, cluster.Name, _collectors.Clock))
         {

@@ -17,7 +17,8 @@ internal static class FleetQueries
                 return
                 [
                     .. (selected is null ? registry.Clusters : [selected])
-                        .SelectMany(poller => poller.Publication.History.Events(after))
+                        .SelectMany(poller => poller.Publication.History.EventsAndChanges(after))
+                        .DistinctBy(entry => entry.Id)
                         .OrderByDescending(entry => entry.Id)
                         .Take(limit),
                 ];

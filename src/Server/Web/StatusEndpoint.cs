@@ -3,7 +3,9 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
+using ClustermgrExporter.Status.Review;
 using ClustermgrExporter.Status.Verdicts;
+using ClustermgrExporter.Web.Api;
 using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web;
@@ -15,7 +17,8 @@ internal sealed class StatusEndpoint(
     ClusterRegistry registry,
     string telemetryPath,
     ImmutableArray<Uri> peers,
-    ExporterMetrics exporter
+    ExporterMetrics exporter,
+    PeriodEndpoints periods
 )
 {
     public Task ServeAsync(HttpContext context)
@@ -29,6 +32,8 @@ internal sealed class StatusEndpoint(
         var status =
             (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
             : context.Request.Query.ContainsKey("alerts") ? CreateAlertsPage(registry.Statuses)
+            : context.Request.Query.ContainsKey("report") && (requested.Length == 0 || selected is not null)
+                ? CreateReportPage(selected, context.Request.Query["report"].ToString())
             : selected is not null ? Detail(selected, clusters.Length == 1, context.Request.Query)
             : requested.Length > 0 ? CreateUnknownPage(clusters, requested)
             : List(registry.Statuses, ListQuery.Parse(context.Request.Query));
@@ -91,6 +96,19 @@ internal sealed class StatusEndpoint(
                 Alerts(),
             ]),
             Refresh = new(clusters.Max(status => (DateTimeOffset?)status.Snapshot.WallClockAt), registry.Interval),
+        };
+
+    /// <param name="since">The length of the period; the default if it is no duration.</param>
+    private HtmlLayout CreateReportPage(ClusterPoller? selected, string since) =>
+        new(telemetryPath)
+        {
+            Title = UiMessages.Report,
+            Links = LinkList.Render(registry.Links, peers, selected?.Cluster.Name),
+            Main = new ReportTemplate
+            {
+                Report = periods.CreateReport(selected, DurationText.ParseUnbounded(since) ?? FleetReview.DefaultSpan),
+                Cluster = selected?.Cluster.Name,
+            },
         };
 
     private HtmlLayout CreateIncidentPage(string id)

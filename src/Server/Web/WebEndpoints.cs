@@ -28,7 +28,8 @@ internal sealed class WebEndpoints
         _exporterMetrics = exporterMetrics;
         var metrics = new MetricsEndpoint(() => registry.Statuses, exporterMetrics, whole: true);
         var selected = new ClusterMetricsEndpoint(registry, exporterMetrics, time);
-        var status = new StatusEndpoint(registry, telemetryPath, options.PeerUrls, exporterMetrics);
+        var periods = new PeriodEndpoints(registry, time);
+        var status = new StatusEndpoint(registry, telemetryPath, options.PeerUrls, exporterMetrics, periods);
         var lifecycle = new LifecycleEndpoints(options, registry, reload);
         var api = _api = new ApiEndpoints(registry, telemetryPath, exporterMetrics.Telemetry.Alerting);
         var shards = new ShardForwarder(options.ShardUrl, () => exporterMetrics.Telemetry.Config.Share);
@@ -56,6 +57,8 @@ internal sealed class WebEndpoints
         Add(ApiEndpoints.Events, api.EventsAsync);
         Add(ApiEndpoints.Incidents, new IncidentEndpoint(registry, time).ServeAsync);
         Add(ApiEndpoints.Alerts, api.AlertsAsync);
+        Add(ApiEndpoints.Changes, periods.ServeChangesAsync);
+        Add(ApiEndpoints.PeriodReport, periods.ServeReportAsync);
         Add(ExporterDocument.Path, context =>
             ApiDocument.WriteAsync(
                 context,

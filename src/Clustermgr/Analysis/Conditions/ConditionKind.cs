@@ -77,7 +77,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind NoAllocatableVolumes = new();
     public static readonly ConditionKind NoIdleVolumes = new(Role.Informational, new("5m"));
     public static readonly ConditionKind NoVolumes = new(ticket: new("30m"));
-    public static readonly ConditionKind VolumesStuckUnlocking = new(ticket: new("1h"));
+    public static readonly ConditionKind VolumesStuckUnlocking = new(Role.Informational, new("1h"));
     public static readonly ConditionKind VolumeAtRisk = new();
     public static readonly ConditionKind VolumeOneLossLeft = new(ticket: new("15m", Command: ShowVolumes));
     public static readonly ConditionKind RiskHigh = new(Role.Auxiliary) { IsAlwaysExported = true };

@@ -124,13 +124,17 @@ internal static class VolumeConditions
             analysis.Statistics?.Volumes?.Unlocking is { } unlocking ? unlocking > 0 : null,
             () =>
                 [
-                    "Volumes are stuck in the unlocking state.",
-                    .. analysis
-                        .Snapshot.UnlockingVolumes.Take(Finding.MaxNames)
-                        .Select(volume =>
-                            $"Volume {volume} may be freed as the runbook says, if all its disks are healthy and none "
-                            + "is being repaired."
-                        ),
+                    "Volumes are in the unlocking state.",
+                    .. analysis.Snapshot.Disks.Disks.Any(disk => disk.IsUnderWay)
+                        ? (Sentence[])["A repair or drop is moving units, which locks their volumes. Leave them alone."]
+                        : analysis
+                            .Snapshot.UnlockingVolumes.Take(Finding.MaxNames)
+                            .Select(volume =>
+                                (Sentence)(
+                                    $"Volume {volume} may be freed as the runbook says, if all its disks are "
+                                    + "healthy, and no task is moving its units."
+                                )
+                            ),
                 ]
         );
 

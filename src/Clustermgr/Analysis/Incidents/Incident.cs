@@ -60,6 +60,12 @@ public sealed record Incident(
     /// <summary>The number of members, IDCs and hosts that have the fault.</summary>
     public int Extent => Subjects.Length + Hosts.Length;
 
+    /// <summary>What has the fault: the processes, the disks, or else the members or IDCs.</summary>
+    public IEnumerable<string> Culprits =>
+        !Hosts.IsEmpty ? Hosts.Select(host => host.Url)
+        : FaultAreas.IsAboutDisks(Cause) ? Remediation.SelectMany(step => step.Targets)
+        : Subjects;
+
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
 
     /// <summary>Whether the title and impact were carried over from an earlier round of polls.</summary>

@@ -19,4 +19,8 @@ public sealed record DiskRecord(DiskReading Disk, DiskState State, DateTimeOffse
     /// <summary>The scheduler task that moves the units off this disk.</summary>
     public string Task =>
         State is DiskState.Dropping or DiskState.Dropped ? TaskReading.DiskDrop : TaskReading.DiskRepair;
+
+    /// <summary>When the state began, by clustermgr's clock; null if its version does not record that. Dropping is only
+    /// a flag, which has no time.</summary>
+    public DateTimeOffset? FindBegin() => IsDropping ? null : Disk.ChangedAt;
 }

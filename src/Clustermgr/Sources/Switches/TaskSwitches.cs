@@ -38,6 +38,15 @@ public static class TaskSwitches
         "shard_node_slice_repair",
     ];
 
+    /// <summary>Returns the switches that control something: not those of shardnodes, if the cluster has
+    /// none.</summary>
+    public static IEnumerable<SwitchRecord> GetRelevant(ClusterSnapshot snapshot)
+    {
+        var hasShardnodes = snapshot.Members.Any(member => member.Reading?.Shardnodes is { Idcs.IsEmpty: false });
+        return GetPresent(snapshot)
+            .Where(entry => entry.Key != Misspelled && (hasShardnodes || !OfShardnodes.Contains(entry.Key)));
+    }
+
     /// <summary>Returns the switches to display. Unset keys are omitted if they are misspelled, or about shardnodes
     /// while a member knows of none.</summary>
     public static IEnumerable<SwitchRecord> GetPresent(ClusterSnapshot snapshot)

@@ -10,7 +10,7 @@ using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Disks;
 
-/// <param name="Since">When this command first observed the disk's current state.</param>
+/// <param name="Since">When the disk's state began; null if that is not known.</param>
 /// <param name="Units">The number of volume units still on the disk; null if they cannot be counted.</param>
 /// <param name="Outlook">The progress of the disk's repair or drop; empty if neither is running.</param>
 /// <param name="MayBePulled">Whether the disk can be physically removed; null if unknown.</param>
@@ -55,9 +55,7 @@ internal sealed record DiskReport(
             CommandJson.AdminVersion,
             snapshot.Cluster,
             new(listed),
-            JsonText.FormatTime(
-                snapshot.ToWallClock(snapshot.Disks.All.FirstOrDefault(record => record.Disk.Id == id)?.Since)
-            ),
+            JsonText.FormatTime(snapshot.Disks.All.FirstOrDefault(record => record.Disk.Id == id)?.FindBegin()),
             units,
             progress is null || listed.State is DiskState.Repaired or DiskState.Dropped
                 ? ""

@@ -26,6 +26,12 @@ internal readonly record struct ExitRule(
 
     public int GetCode(IClusterReport report) => GetCode(GetState(report));
 
+    /// <summary>Returns null unless the report simulates a removal. A ticket is no reason to block that.</summary>
+    public MaintenanceAnswer? Answer(IClusterReport report) =>
+        report is StatusReport polled && (polled.Impact is not null || polled.IsImpactUnknown)
+            ? MaintenanceAnswer.Decide(polled, OnlyFiring)
+            : null;
+
     private int GetCode(ClusterState state) =>
         ForNagios
             ? (int)state
@@ -38,16 +44,16 @@ internal readonly record struct ExitRule(
 
     private ClusterState GetState(IClusterReport report)
     {
-        var simulatesRemoval = report.Impact is not null || report.IsImpactUnknown;
-        if (report.Kind == VerdictKind.Unknown && (simulatesRemoval || !OnlyFiring))
+        if (Answer(report) is { } answer)
         {
-            return ClusterState.Unknown;
+            return answer.Safety switch
+            {
+                Safety.Safe => ClusterState.Healthy,
+                Safety.Unsafe => ClusterState.Page,
+                _ => ClusterState.Unknown,
+            };
         }
-        if (report.Impact is { IsHarmful: true })
-        {
-            return ClusterState.Page;
-        }
-        if (report.IsImpactUnknown)
+        if (report.Kind == VerdictKind.Unknown && !OnlyFiring)
         {
             return ClusterState.Unknown;
         }
@@ -60,9 +66,8 @@ internal readonly record struct ExitRule(
                 null => ClusterState.Unknown,
             };
         }
-        // With --without-*, only pages count: a ticket is no reason to block the removal.
-        var worst = report.Counts.GetWorst(onlyFiring: OnlyNow && report.Impact is null);
-        if (worst >= (report.Impact is null ? FailOn : Severity.Page))
+        var worst = report.Counts.GetWorst(onlyFiring: OnlyNow);
+        if (worst >= FailOn)
         {
             return worst == Severity.Page ? ClusterState.Page : ClusterState.Ticket;
         }

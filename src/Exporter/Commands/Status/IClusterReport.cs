@@ -35,10 +35,6 @@ internal interface IClusterReport
     /// <summary>The impact of the removal that --without-* simulates, if any.</summary>
     RemovalImpact? Impact => null;
 
-    /// <summary>True if the impact of --without-* could not be determined. A script must then not proceed with the
-    /// removal.</summary>
-    bool IsImpactUnknown => false;
-
     /// <summary>The sort key of the report: the most urgent cluster is printed first.</summary>
     int Urgency { get; }
 

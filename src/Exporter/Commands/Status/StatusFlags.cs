@@ -49,6 +49,10 @@ internal sealed class StatusFlags
         "Show all columns, and all details of each cluster even if there are several"
     );
 
+    private readonly Option<bool> _verbose = Flag.Switch(
+        "--verbose",
+        "Also show what is as usual: the raft peers, the counts of volumes, and every switch"
+    );
     private readonly Option<bool> _volumes = Flag.Switch(
         "--volumes",
         "Scan all volumes and show how many units they can still lose; pauses between requests, so that a member "
@@ -79,6 +83,7 @@ internal sealed class StatusFlags
     public ImmutableArray<Option> All =>
         [
             _output,
+            _verbose,
             _wide,
             _watch,
             _failOn,
@@ -123,6 +128,7 @@ internal sealed class StatusFlags
             values.IsSet(_volumes)
         )
         {
+            Verbose = values.IsSet(_verbose),
             SimulatedRemoval = new(
                 [.. values.Texts(_withoutHost).Select(given => given.Text)],
                 [.. values.Texts(_withoutDisk).Select(given => Disk(given, values)).OfType<ulong>()],

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Clustermgr.Analysis.Volumes;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
 
@@ -36,8 +37,8 @@ internal static class StatusJson
         }
         cluster["exitCode"] = exit.GetCode(report);
         cluster["notes"] = new JsonArray([.. report.Notes.Select(note => JsonValue.Create(note))]);
-        cluster["without"] = report.Impact is { } impact
-            ? JsonSerializer.SerializeToNode(new(impact), json.WithoutDocument)
+        cluster["without"] = exit.Answer(report) is { } answer
+            ? JsonSerializer.SerializeToNode(new(answer, report.Impact), json.WithoutDocument)
             : null;
         cluster["alerts"] = report.HasHistory
             ? JsonSerializer.SerializeToNode([.. report.Alerts!.List.Of(report.Cluster)], json.AlertDocumentArray)
@@ -47,9 +48,16 @@ internal static class StatusJson
 }
 
 /// <summary>The impact of removing the hosts, disks, racks or IDCs that --without-* names.</summary>
-internal sealed class WithoutDocument(RemovalImpact impact)
+internal sealed class WithoutDocument(MaintenanceAnswer answer, RemovalImpact? impact)
 {
-    public bool Harms => impact.IsHarmful;
-    public IEnumerable<CodeModeImpact> Modes => impact.Modes;
-    public IEnumerable<WorstVolumeDocument> Worst => impact.Worst.Select(WorstVolumeDocument.Create);
+    public string Answer => LabelNames.ToLabel(answer.Safety);
+
+    public string? Reason => answer.Reason;
+
+    /// <summary>Null if the answer is unknown.</summary>
+    public bool? Harms => answer.Safety == Safety.Unknown ? null : answer.Safety == Safety.Unsafe;
+
+    public IEnumerable<CodeModeImpact> Modes => impact?.Modes ?? [];
+
+    public IEnumerable<WorstVolumeDocument> Worst => (impact?.Worst ?? []).Select(WorstVolumeDocument.Create);
 }

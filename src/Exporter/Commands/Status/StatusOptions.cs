@@ -24,5 +24,7 @@ internal sealed record StatusOptions(
     /// volumeScan.</summary>
     public bool ScansAll => Volumes || (Json && Scans);
 
+    public bool Verbose { get; init; }
+
     public Removal SimulatedRemoval { get; init; } = Removal.Nothing;
 }

@@ -23,7 +23,14 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
 
     public RemovalImpact? Impact { get; init; }
 
+    /// <summary>True if the impact of --without-* could not be determined.</summary>
     public bool IsImpactUnknown { get; init; }
+
+    /// <summary>Why any removal is unsafe now, whatever its impact on the volumes; null if nothing is known.</summary>
+    public string? Hazard { get; private init; }
+
+    /// <summary>The answer to print first; null without --without-*.</summary>
+    public MaintenanceAnswer? Answer { get; init; }
 
     /// <summary>Why the check gives no all-clear, such as reads that missed their deadline; null if it may.</summary>
     public string? Doubt { get; private init; }
@@ -46,8 +53,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
 
     public int Urgency => Counts.GetUrgency(Kind, Status.Incidents.FirstOrDefault()?.Impact);
 
-    /// <summary>The overall verdict from this check and the exporter's alerts. With --without-*, its text starts with
-    /// the impact of the removal.</summary>
+    /// <summary>The overall verdict from this check and the exporter's alerts.</summary>
     public ClusterVerdict Verdict
     {
         get
@@ -62,20 +68,12 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             {
                 return new(VerdictKind.Unknown, $"cannot tell, {Doubt}");
             }
-            var now =
-                polled.Kind != VerdictKind.Healthy ? polled
+            return polled.Kind != VerdictKind.Healthy ? polled
                 : IsPageFiring is true ? new(VerdictKind.Findings, "not healthy, the exporter has a page")
                 : Counts != default ? new(VerdictKind.Findings, "nothing wrong now, but the exporter has alerts")
                 : Alerts is { IsRefused: true } ? new(VerdictKind.Unknown, $"cannot tell, {Gap}")
                 : Gap is { } gap ? polled with { Words = Message.Verbatim($"nothing wrong in a one-off check; {gap}") }
                 : polled;
-            return Impact is null || now.Kind == VerdictKind.Unknown
-                ? now
-                : new(
-                    Impact.IsHarmful ? VerdictKind.Findings : now.Kind,
-                    $"without it {(IsImpactUnknown && !Impact.IsHarmful ? "something may be lost, see the notes" : Impact.Describe())}; "
-                        + (now.Text.Contains(" now", StringComparison.Ordinal) ? now.Text : $"now {now.Text}")
-                );
         }
     }
 
@@ -121,10 +119,8 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             ? this
             : this with
             {
-                IsImpactUnknown = true,
-                Notes = Notes.Add(
-                    "writes already miss a unit, and would fail without a second one: see the runbook WritesIncomplete"
-                ),
+                Hazard =
+                    "writes already miss a unit, and would fail without a second one: see the runbook WritesIncomplete",
             };
     }
 
@@ -147,12 +143,14 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     public ReportDocument CreateDocument(bool watched) =>
         StatusDocument.Create(
             Status,
-            new(
-                Verdict.Text,
-                Kind == VerdictKind.Healthy && Gap is not null
-                    ? TextStyle.Ticket
-                    : StatusDocument.GetStyle(Kind, Counts.Pages > 0 || Impact is { IsHarmful: true })
-            ),
+            Answer is { } answer
+                ? new($"{answer}", answer.Safety == Safety.Safe ? TextStyle.Healthy : TextStyle.Page)
+                : new(
+                    Verdict.Text,
+                    Kind == VerdictKind.Healthy && Gap is not null
+                        ? TextStyle.Ticket
+                        : StatusDocument.GetStyle(Kind, Counts.Pages > 0)
+                ),
             Alerts?.List,
             Notes,
             Impact,

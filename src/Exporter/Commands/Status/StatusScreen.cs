@@ -23,7 +23,11 @@ internal sealed class StatusScreen(
         var size = terminal();
         var before = _before;
         _before = reports = [
-            .. reports.Select(report => report is StatusReport polled ? WithStartTimes(polled) : report),
+            .. reports.Select(report =>
+                report is StatusReport polled
+                    ? WithStartTimes(polled with { Answer = options.Exit.Answer(polled) })
+                    : report
+            ),
         ];
         if (options.Json)
         {
@@ -38,7 +42,8 @@ internal sealed class StatusScreen(
             format,
             before,
             watched: options.Watch is not null,
-            brief: reports.Length > 1 && !options.Wide && !options.Volumes
+            brief: reports.Length > 1 && !options.Wide && !options.Verbose && !options.Volumes,
+            verbose: options.Verbose || options.Wide
         );
         if (options.Watch is null)
         {

@@ -22,14 +22,15 @@ internal static class StatusText
         TerminalFormat format,
         IEnumerable<IClusterReport>? before = null,
         bool watched = false,
-        bool brief = false
+        bool brief = false,
+        bool verbose = false
     )
     {
         var printer = new ReportPrinter(format);
         var old = before?.ToDictionary(report => report.Cluster, report => Document(report), StringComparer.Ordinal);
         ReportDocument Document(IClusterReport report)
         {
-            var whole = report.CreateDocument(watched);
+            var whole = verbose ? report.CreateDocument(watched) : report.CreateDocument(watched).WithoutDetails();
             return brief ? Brief(whole) : whole;
         }
         string Print(IClusterReport report) => printer.Print(Document(report), old?.GetValueOrDefault(report.Cluster));

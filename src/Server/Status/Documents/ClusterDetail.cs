@@ -40,6 +40,10 @@ internal class ClusterDetail(ClusterStatus status, string runbooks) : ClusterSum
             .NodeTypes(Analysis.Storage.LeaderStat)
             .Select(node => new NodeTypeDocument(Analysis.Storage, node.Type, node.Space));
 
+    /// <summary>By the forecast of space; null without one.</summary>
+    [JsonPropertyOrder(1)]
+    public double? DaysUntilFull { get; } = status.Evaluated?.SpaceLasts?.Days;
+
     [JsonPropertyOrder(1)]
     public AbnormalDisksDocument Disks => new(Snapshot);
 

@@ -8,4 +8,10 @@ internal sealed record ReportDocument(
 )
 {
     public ReportTable? FindTable(string grid) => Tables.FirstOrDefault(other => other.Name == grid);
+
+    public ReportDocument WithoutDetails() =>
+        this with
+        {
+            Tables = [.. Tables.Select(table => table with { Rows = table.Rows.RemoveAll(row => row.IsDetail) })],
+        };
 }

@@ -5,6 +5,10 @@ namespace ClustermgrExporter.Status.Reports;
 /// <param name="Key">Identifies the row across successive reports.</param>
 internal sealed record ReportRow(string Key, ImmutableArray<ReportCell> Cells)
 {
+    /// <summary>Whether status prints the row only with --verbose.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDetail { get; init; }
+
     [JsonIgnore]
     public string Class { get; init; } = "";
 }

@@ -15,6 +15,12 @@ internal sealed record ReportTable(string Name, ImmutableArray<ReportColumn> Col
     public static ImmutableArray<ReportColumn> CreateColumns(params IEnumerable<string> titles) =>
         [.. titles.Select(title => new ReportColumn(title))];
 
+    public ReportTable MarkDetails(Func<ReportRow, bool> isDetail) =>
+        this with
+        {
+            Rows = [.. Rows.Select(row => row with { IsDetail = isDetail(row) })],
+        };
+
     public ReportTable ForTerminal()
     {
         var shown = Columns.Index().Where(column => !column.Item.IsForPageOnly).Select(column => column.Index).ToList();

@@ -34,6 +34,8 @@ internal static class StatusDocument
         var leader = analysis.Storage.LeaderStat;
         // List each alert once: firing alerts with their text, and pending alerts with the time until they fire.
         // Distant tickets are left to the findings, which fold them into one line.
+        var isCalm = status.Incidents.IsEmpty && status.Alerts.All(alert => alert.IsLongPending(snapshot.WallClockAt));
+        var relevant = TaskSwitches.GetRelevant(snapshot).Select(entry => entry.Key).ToList();
         var distant = status.GetDistantTickets();
         var grid = (alerts?.Of(snapshot.Cluster) ?? [])
             .Where(listed => !distant.Any(listed.Is))
@@ -44,7 +46,7 @@ internal static class StatusDocument
             snapshot.WallClockAt,
             verdict,
             [
-                Now(analysis),
+                Now(analysis, impact),
                 Findings(status, alert => !grid.Exists(listed => listed.Is(alert)), showsSince),
                 AlertGrid.Create(grid, alerts?.At),
                 StorageGrids.CreateImpactGrid(impact),
@@ -52,17 +54,17 @@ internal static class StatusDocument
                 new ReportTable(
                     Essentials,
                     ReportTable.CreateColumns(NoHeading, NoHeading),
-                    [.. SummaryRows.List(analysis, notes).Select(Fact)]
+                    [.. SummaryRows.List(analysis, notes, status.Evaluated?.SpaceLasts).Select(Fact)]
                 ),
                 MemberReports.Members(analysis).ForTerminal(),
-                MemberReports.Peers(analysis),
+                MemberReports.Peers(analysis).MarkDetails(_ => isCalm && analysis.Raft.Peers.All(peer => peer.IsVoter)),
                 .. StorageGrids.Disks(analysis.Storage),
                 DiskReports.Unhealthy(analysis.Storage),
                 DiskReports.Progress(analysis).ForTerminal(),
                 DiskReports.NotNormal(snapshot).ForTerminal(),
                 DiskReports.ReadOnly(snapshot),
                 StorageGrids.Space(leader),
-                StorageGrids.Volumes(leader),
+                StorageGrids.Volumes(leader).MarkDetails(_ => isCalm),
                 DiskReports.Volumes(snapshot.VolumeScan),
                 // Omit all rows if no switch could be read. The summary already reports that.
                 TaskReports
@@ -72,7 +74,12 @@ internal static class StatusDocument
                             ? TaskSwitches.GetPresent(snapshot)
                             : []
                     )
-                    .ForTerminal(),
+                    .ForTerminal()
+                    .MarkDetails(row =>
+                        row.Class == "usual"
+                            ? isCalm
+                            : row.Key != TaskSwitches.Misspelled && !relevant.Contains(row.Key)
+                    ),
                 TaskReports.Services(analysis.Services),
             ]
         );
@@ -90,14 +97,14 @@ internal static class StatusDocument
     private static ReportRow Fact((string Word, string Text) fact) =>
         new(fact.Word == Note ? fact.Text : fact.Word, [fact.Word, fact.Text]);
 
-    private static ReportTable Now(ClusterAnalysis analysis)
+    private static ReportTable Now(ClusterAnalysis analysis, RemovalImpact? impact)
     {
-        var rows = new List<(string Word, string Text)>();
+        List<(string Word, string Text)> rows = impact is null ? [] : [("without it", impact.Describe())];
         foreach (var (i, incident) in analysis.Incidents.Index())
         {
-            if (i > 0)
+            if (i > 0 || impact is not null)
             {
-                rows.Add(("also", $"{incident.Title}."));
+                rows.Add((i == 0 ? "now" : "also", $"{incident.Title}."));
             }
             if (incident.Risk is not null && rows.TrueForAll(row => row.Word != "risk"))
             {
@@ -141,7 +148,14 @@ internal static class StatusDocument
             ReportTable.CreateColumns(NoHeading, NoHeading, NoHeading),
             distant.IsEmpty
                 ? [.. rows]
-                : [.. rows, new("distant", ["pending", "", $"{status.DescribeDistant(distant)}"])]
+                :
+                [
+                    .. rows,
+                    new("distant", ["pending", "", $"{status.DescribeDistant(distant)}"]),
+                    .. distant
+                        .SelectMany(alert => ListRows(alert, status, showsSince))
+                        .Select(row => row with { IsDetail = true }),
+                ]
         )
         {
             ShowsRemovedRows = true,

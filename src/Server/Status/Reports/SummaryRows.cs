@@ -7,6 +7,7 @@ using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Status.Reports;
 
@@ -18,7 +19,11 @@ internal static class SummaryRows
 
     /// <summary>Returns the rows as label and text. Most rows are omitted if no member responds.</summary>
     /// <param name="notes">Sentences that explain what could not be queried.</param>
-    public static IEnumerable<(string Word, string Text)> List(ClusterAnalysis analysis, ImmutableArray<string> notes)
+    public static IEnumerable<(string Word, string Text)> List(
+        ClusterAnalysis analysis,
+        ImmutableArray<string> notes,
+        SpaceForecast? forecast = null
+    )
     {
         var snapshot = analysis.Snapshot;
         var isBlind = !snapshot.Members.Any(member => member.Up);
@@ -62,7 +67,15 @@ internal static class SummaryRows
                 }
             );
             yield return ("disks", Disks(analysis));
-            yield return ("switches", Switches(TaskSwitches.GetPresent(snapshot)));
+            if (forecast?.Days is { } days)
+            {
+                var rate = forecast.IsByLastHour ? UiMessages.ByLastHour : UiMessages.ByBusiestDay;
+                yield return (
+                    "full in",
+                    string.Create(CultureInfo.InvariantCulture, $"{days} days, at the rate of {rate}")
+                );
+            }
+            yield return ("switches", Switches(TaskSwitches.GetRelevant(snapshot)));
             if (
                 snapshot.Settings.SchedulerInterval > TimeSpan.Zero
                 && (snapshot.Scheduler.LeaderAnswers is false || snapshot.Disks.Disks.Any(disk => disk.IsUnderWay))
@@ -142,12 +155,9 @@ internal static class SummaryRows
             + AppendList("; not read: ", unread);
     }
 
-    /// <summary>Summarizes the task switches. Ignores the key vol_inspect, which CubeFS documents but never
-    /// reads.</summary>
     private static string Switches(IEnumerable<SwitchRecord> switches)
     {
         var states = switches
-            .Where(entry => entry.Key != TaskSwitches.Misspelled)
             .Select(entry => (entry.Key, State: TaskSwitches.GetState(entry.Key, entry.Reading)))
             .ToList();
         var off = states

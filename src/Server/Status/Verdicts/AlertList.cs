@@ -85,4 +85,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
 }
 
 /// <param name="IsByLastHour">True at the growth of the last hour, false at that of the busiest recent day.</param>
-internal sealed record SpaceForecast(double Seconds, bool IsByLastHour);
+internal sealed record SpaceForecast(double Seconds, bool IsByLastHour)
+{
+    public double? Days => double.IsFinite(Seconds) ? Math.Round(Seconds / 86_400, 1) : null;
+}

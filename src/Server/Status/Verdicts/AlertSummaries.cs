@@ -11,7 +11,9 @@ internal static class AlertSummaries
         /// <summary>Returns the tickets that are hours from firing and belong to no incident.</summary>
         public ImmutableArray<Alert> GetDistantTickets() =>
             status.Alerts.RemoveAll(alert =>
-                alert.IsPage || alert.Incident is not null || !alert.IsLongPending(status.Snapshot.WallClockAt)
+                alert.IsPage
+                || !alert.IsLongPending(status.Snapshot.WallClockAt)
+                || (alert.Incident is not null && alert.FiresAt - status.Snapshot.WallClockAt <= TimeSpan.FromDays(1))
             );
 
         /// <summary>Summarizes tickets, as in "3 tickets pending, due in 23 h or more: TaskSwitchOff (…)".</summary>

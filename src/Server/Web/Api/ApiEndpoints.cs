@@ -19,6 +19,8 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
     public const string Clusters = Version + "clusters",
         Events = Version + "events",
         Incidents = Version + "incidents",
+        Changes = Version + "changes",
+        PeriodReport = Version + "report",
         Alerts = Version + "alerts",
         OpenApi = Version + "openapi.yaml";
 
@@ -39,7 +41,7 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
             context,
             StatusCodes.Status404NotFound,
             $"no such path; there are {Clusters}, {Clusters}/NAME, {Events}, {Incidents}, {Alerts}, "
-                + $"{ExporterDocument.Path} and {OpenApi}"
+                + $"{Changes}, {PeriodReport}, {ExporterDocument.Path} and {OpenApi}"
         );
 
     public Task ListAsync(HttpContext context)

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using ClustermgrExporter.Status.Documents;
+using ClustermgrExporter.Status.Review;
 
 namespace ClustermgrExporter.Web.Api;
 
@@ -13,6 +14,7 @@ namespace ClustermgrExporter.Web.Api;
 [JsonSerializable(typeof(ClusterListDocument))]
 [JsonSerializable(typeof(ClusterResponseDocument))]
 [JsonSerializable(typeof(EventListDocument))]
+[JsonSerializable(typeof(FleetReview))]
 [JsonSerializable(typeof(AlertListDocument))]
 [JsonSerializable(typeof(ExporterDocument))]
 [JsonSerializable(typeof(ErrorDocument))]

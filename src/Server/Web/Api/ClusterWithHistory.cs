@@ -14,5 +14,6 @@ internal sealed class ClusterWithHistory(ClusterStatus status, ClusterHistory? h
         history is null ? null : new(StepSeconds: 60, history.Samples().Select(sample => new SampleDocument(sample)));
 
     [JsonPropertyOrder(2)]
-    public IEnumerable<EventDocument>? Events => history?.Events().Reverse().Select(entry => new EventDocument(entry));
+    public IEnumerable<EventDocument>? Events =>
+        history?.EventsAndChanges().Reverse().Take(ClusterHistory.MaxEvents).Select(entry => new EventDocument(entry));
 }

@@ -12,4 +12,8 @@ internal sealed class EventDocument(ClusterEvent entry)
     public string Subject => entry.Change.Subject;
     public bool Bad => entry.Change.Bad;
     public string Sentence => entry.Change.Sentence;
+
+    /// <summary>The change lies between this time and <see cref="At"/>; null if the exporter saw it.</summary>
+    public string? After =>
+        entry.Change.After > DateTimeOffset.UnixEpoch ? JsonText.FormatTime(entry.Change.After) : null;
 }

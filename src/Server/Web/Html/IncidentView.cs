@@ -17,9 +17,7 @@ internal static class IncidentView
 
     /// <summary>The title states the worst impact, which may have lasted for only a part of the incident.</summary>
     public static Markup? DescribeFailedWrites(IncidentRecord incident) =>
-        incident.GetWritesFailedFor() is { } time
-            ? Markup.Join([" ", UiMessages.WritesFailedFor(DurationText.FormatRough(time))])
-            : null;
+        incident.DescribeWritesFailedFor() is { } time ? Markup.Join([" ", UiMessages.WritesFailedFor(time)]) : null;
 
     /// <summary>Renders an incident without its alerts, for the runbook page.</summary>
     public static Markup RenderAlone(ClusterStatus status, Incident incident) =>

@@ -1,0 +1,50 @@
+using System.Text.Json.Serialization;
+using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.Status.Verdicts;
+
+namespace ClustermgrExporter.Status.Review;
+
+/// <summary>The space of the blobnodes, and how long it lasts. Unknown values are null.</summary>
+internal sealed class CapacityReview(ClusterStatus status)
+{
+    /// <summary>Raw bytes, with parity.</summary>
+    public long? UsedBytes => Space?.Used;
+
+    public long? TotalBytes => Space?.Total;
+
+    /// <summary>How much more data clients can write.</summary>
+    public long? WritableBytes => Space?.Writable;
+
+    /// <summary>How much of the writable space goes each day, at the rate of the forecast.</summary>
+    public long? GrowthBytesPerDay =>
+        Forecast is { Seconds: > 0 } forecast ? (long?)(WritableBytes * 86_400.0 / forecast.Seconds) : null;
+
+    public double? DaysUntilFull => Forecast?.Days;
+
+    public string? FullAt => JsonText.FormatTime(FullOn);
+
+    /// <summary>The growth that the forecast follows: that of the last hour, or of the busiest recent day.</summary>
+    public string? ForecastBy =>
+        Forecast is null ? null
+        : Forecast.IsByLastHour ? "hour"
+        : "day";
+
+    public FullestIdc? FullestIdc =>
+        status
+            .Analysis.Storage.Reserves.Where(idc => idc.Usable + idc.Used > 0)
+            .Select(idc => new FullestIdc(idc.Idc, Math.Round((double)idc.Usable / (idc.Usable + idc.Used), 4)))
+            .MinBy(idc => idc.FreeShare);
+
+    /// <summary>Null also if the date is over a century away.</summary>
+    [JsonIgnore]
+    internal DateTimeOffset? FullOn =>
+        DaysUntilFull < 36_500 ? status.Snapshot.WallClockAt.AddSeconds(Forecast!.Seconds) : null;
+
+    private SpaceReading? Space => status.Analysis.Storage.LeaderStat?.Blobnodes;
+
+    private SpaceForecast? Forecast => status.Evaluated?.SpaceLasts;
+}
+
+/// <param name="FreeShare">The share of its chunks that can take a unit.</param>
+internal sealed record FullestIdc(string Idc, double FreeShare);

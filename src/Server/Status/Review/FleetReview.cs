@@ -1,0 +1,53 @@
+using System.Text.Json.Serialization;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Status.Verdicts;
+
+namespace ClustermgrExporter.Status.Review;
+
+/// <summary>The report on a period, built from what the exporter holds.</summary>
+/// <param name="Clusters">The worst first.</param>
+internal sealed record FleetReview([property: JsonIgnore] TimeRange Period, IReadOnlyList<ClusterReview> Clusters)
+{
+    public static readonly TimeSpan DefaultSpan = TimeSpan.FromDays(7);
+
+    public string From => JsonText.FormatTime(Period.From);
+
+    public string To => JsonText.FormatTime(Period.To);
+
+    public static FleetReview Create(
+        IEnumerable<ClusterStatus> clusters,
+        IncidentArchive archive,
+        ChangeJournal journal,
+        DateTimeOffset now,
+        TimeSpan span
+    )
+    {
+        var period = new TimeRange(span < now - DateTimeOffset.UnixEpoch ? now - span : DateTimeOffset.UnixEpoch, now);
+        var (incidents, full) = (archive.List().ToLookup(incident => incident.Cluster), archive.FindFull());
+        return new(
+            period,
+            [
+                .. from status in clusters
+                let name = status.Snapshot.Cluster
+                let past = new PeriodReview(name, period, incidents[name], full(name), journal)
+                orderby status.Urgency descending, past.Causes.Sum(cause =>
+                    cause.MeasuredMinutes + cause.EstimatedMinutes
+                ) descending, past.Causes.Sum(cause => cause.Incidents) descending
+                select new ClusterReview(name, status.VerdictMessage, new(status), past, new(status)),
+            ]
+        );
+    }
+}
+
+internal sealed record ClusterReview(
+    string Cluster,
+    [property: JsonIgnore] Message Words,
+    CurrentReview Now,
+    PeriodReview Period,
+    CapacityReview Capacity
+)
+{
+    public string Verdict => $"{Words}";
+}

@@ -1,0 +1,128 @@
+using System.Text.Json.Serialization;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Web.Api;
+
+namespace ClustermgrExporter.Status.Review;
+
+/// <summary>What has happened to a cluster in a period, as far as the exporter has seen it and still holds
+/// it.</summary>
+internal sealed class PeriodReview
+{
+    /// <param name="incidents">The cluster's stored incidents.</param>
+    /// <param name="mayLackIncidents">Whether the history has reached one of its limits.</param>
+    public PeriodReview(
+        string cluster,
+        TimeRange period,
+        IEnumerable<IncidentRecord> incidents,
+        bool mayLackIncidents,
+        ChangeJournal journal
+    )
+    {
+        var (since, dropped) = journal.GetCoverage(cluster);
+        var changes = journal.List(cluster);
+        var held = period.To - IncidentArchive.MaxAge;
+        Gaps = Merge(
+            [
+                new(period.From, since > held ? since : held),
+                .. from entry in changes
+                where entry.Change is { Kind: ClusterChange.Exporter, After: not null }
+                select new TimeRange(entry.Change.After!.Value, entry.At),
+            ],
+            period
+        );
+        Events = [.. changes.Where(entry => entry.At >= period.From).OrderByDescending(entry => (entry.At, entry.Id))];
+        (MayLackIncidents, MayLackChanges) = (mayLackIncidents, dropped > period.From);
+        Causes =
+        [
+            .. from incident in incidents
+            where incident.Ongoing || incident.End >= period.From
+            group incident by incident.Cause into same
+            let failures = same.SelectMany(ListFailures).ToList()
+            let measured = SumMinutes(failures.Where(range => !range.Estimated), period)
+            orderby same.Min(incident => incident.Impact), same.Key
+            select new CauseReview(
+                same.Key,
+                same.Count(),
+                measured,
+                Math.Round(SumMinutes(failures, period) - measured, 1),
+                same.MinBy(incident => incident.Impact)!
+            ),
+        ];
+    }
+
+    /// <summary>The parts of the period that the exporter has not seen, or no longer holds.</summary>
+    public IEnumerable<GapDocument> Unobserved =>
+        Gaps.Select(gap => new GapDocument(JsonText.FormatTime(gap.From), JsonText.FormatTime(gap.To)));
+
+    public bool MayLackIncidents { get; }
+
+    public bool MayLackChanges { get; }
+
+    /// <summary>Whether the numbers of the period are only lower bounds.</summary>
+    public bool Partial => Gaps.Count > 0 || MayLackIncidents || MayLackChanges;
+
+    /// <summary>The worst first.</summary>
+    public IReadOnlyList<CauseReview> Causes { get; }
+
+    public IEnumerable<EventDocument> Changes => Events.Select(entry => new EventDocument(entry));
+
+    /// <summary>The host with the most disks first.</summary>
+    public IEnumerable<FailedDisks> FailedDisks =>
+        from entry in Events
+        where entry.Change.FailedOn is not null
+        group entry.Change.Subject by entry.Change.FailedOn into host
+        orderby host.Distinct().Count() descending, host.Key
+        select new FailedDisks(host.Key, [.. host.Distinct().OrderBy(id => (id.Length, id))]);
+
+    [JsonIgnore]
+    internal List<TimeRange> Gaps { get; }
+
+    [JsonIgnore]
+    internal List<ClusterEvent> Events { get; }
+
+    /// <summary>Without an access service, all times are estimates. Records of 2.0.0 do not mark them.</summary>
+    private static IEnumerable<TimeRange> ListFailures(IncidentRecord incident) =>
+        incident
+            .WriteFailures.Concat(incident.ReadFailures)
+            .Select(range => incident.FailedRequests is null ? range with { Estimated = true } : range);
+
+    private static double SumMinutes(IEnumerable<TimeRange> ranges, TimeRange period) =>
+        Math.Round(Merge(ranges, period).Sum(range => (range.To - range.From).TotalMinutes), 1);
+
+    /// <summary>Cuts the ranges to the period, and joins those that overlap.</summary>
+    private static List<TimeRange> Merge(IEnumerable<TimeRange> ranges, TimeRange period)
+    {
+        List<TimeRange> merged = [];
+        foreach (var range in ranges.OrderBy(range => range.From))
+        {
+            var (from, to) = (
+                range.From > period.From ? range.From : period.From,
+                range.To < period.To ? range.To : period.To
+            );
+            if (merged is [.., var last] && last.To >= from)
+            {
+                merged[^1] = last with { To = to > last.To ? to : last.To };
+            }
+            else if (to > from)
+            {
+                merged.Add(new(from, to));
+            }
+        }
+        return merged;
+    }
+}
+
+internal sealed record GapDocument(string From, string To);
+
+/// <param name="MeasuredMinutes">How long writes or reads failed, by the counters of the access services.</param>
+/// <param name="EstimatedMinutes">How much longer they failed according to a canary, or to the cluster's state.</param>
+internal sealed record CauseReview(
+    string Cause,
+    int Incidents,
+    double MeasuredMinutes,
+    double EstimatedMinutes,
+    [property: JsonIgnore] IncidentRecord Worst
+);
+
+internal sealed record FailedDisks(string Host, IReadOnlyList<string> Disks);

@@ -1,0 +1,185 @@
+using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.History;
+
+namespace ClustermgrExporter.Status.Review;
+
+/// <summary>Puts a report into words, for Markdown and for the status page.</summary>
+internal static class ReviewText
+{
+    private const int MaxChanges = 40,
+        MaxGaps = 5;
+
+    public static Message GetTitle(FleetReview report) =>
+        UiMessages.ReportTitle(Format(report.Period.From), Format(report.Period.To));
+
+    /// <summary>Each heading with its level and its lines. Several clusters begin with one line for each.</summary>
+    public static IEnumerable<(int Level, Message Heading, IEnumerable<Message> Lines)> ListSections(
+        FleetReview report
+    ) =>
+        report
+            .Clusters.SelectMany<ClusterReview, (int, Message, IEnumerable<Message>)>(cluster =>
+                [
+                    (2, Message.Verbatim(cluster.Cluster), []),
+                    (3, UiMessages.ReportNow, ListCurrent(cluster)),
+                    (3, UiMessages.ReportPeriod, ListPeriod(cluster.Period)),
+                    (3, UiMessages.ReportChanges, ListChanges(cluster.Period)),
+                    (3, UiMessages.ReportCapacity, ListCapacity(cluster.Capacity)),
+                ]
+            )
+            .Prepend((1, GetTitle(report), report.Clusters.Count > 1 ? report.Clusters.Select(Summarize) : []));
+
+    public static string ToMarkdown(FleetReview report, Language language)
+    {
+        var text = new StringBuilder();
+        foreach (var (level, heading, lines) in ListSections(report))
+        {
+            text.Append(text.Length > 0 ? "\n" : "")
+                .Append('#', level)
+                .Append(' ')
+                .Append(Escape(heading))
+                .Append('\n');
+            foreach (var (index, line) in lines.Index())
+            {
+                text.Append(index == 0 ? "\n- " : "- ").Append(Escape(line)).Append('\n');
+            }
+        }
+        return text.ToString();
+
+        string Escape(Message message) => IncidentMarkdown.Escape(language.Format(message));
+    }
+
+    private static Message Summarize(ClusterReview cluster)
+    {
+        var incidents = HtmlText.Counted(cluster.Period.Causes.Sum(cause => cause.Incidents), "incident");
+        return UiMessages.ReportLine(
+            cluster.Cluster,
+            cluster.Words,
+            cluster.Period.Partial ? UiMessages.InThePartSeen(incidents) : incidents
+        );
+    }
+
+    private static IEnumerable<Message> ListCurrent(ClusterReview cluster) =>
+        [
+            UiMessages.Named(UiMessages.State, cluster.Words),
+            .. List(UiMessages.OpenPages, cluster.Now.Pages, Describe),
+            .. List(UiMessages.OpenTickets, cluster.Now.Tickets, Describe),
+            .. List(UiMessages.TasksOff, cluster.Now.TasksOff?.Chunk(20), tasks =>
+                Message.Verbatim(string.Join(", ", tasks))
+            ),
+            .. List(UiMessages.RepairsAndDrops, cluster.Now.UnderWay, disk =>
+                UiMessages.DiskUnderWay(
+                    UiMessages.DiskAt(disk.Id, disk.Host, disk.Path),
+                    Message.ForState(disk.State),
+                    disk.Done ?? (object)"?",
+                    disk.Total ?? (object)"?",
+                    disk.Words
+                )
+            ),
+            .. List(UiMessages.DisksToPull, cluster.Now.MayBePulled, disk =>
+                UiMessages.DiskAt(disk.Id, disk.Host, disk.Path)
+            ),
+        ];
+
+    private static Message Describe(OpenAlert alert) =>
+        UiMessages.Named(Message.Verbatim(alert.Name), Message.ForAlert(alert.Name, alert.Sentence, alert.Subject));
+
+    private static IEnumerable<Message> ListPeriod(PeriodReview period) =>
+        [
+            .. period.Gaps.Count == 0
+                ? [UiMessages.SeenWhole]
+                : (Message[])
+                    [
+                        UiMessages.NotSeen(
+                            DurationText.FormatRough(
+                                TimeSpan.FromTicks(period.Gaps.Sum(gap => (gap.To - gap.From).Ticks))
+                            ),
+                            string.Join(
+                                ", ",
+                                period
+                                    .Gaps.OrderBy(gap => gap.From - gap.To)
+                                    .Take(MaxGaps)
+                                    .OrderBy(gap => gap.From)
+                                    .Select(gap => $"{Format(gap.From)} – {Format(gap.To)}")
+                            ) + (period.Gaps.Count > MaxGaps ? ", …" : "")
+                        ),
+                    ],
+            .. period.MayLackIncidents || period.MayLackChanges ? (Message[])[UiMessages.SomeWereDeleted] : [],
+            .. List(UiMessages.IncidentsOfPeriod, period.Causes, Describe, period.Partial),
+            .. List(
+                UiMessages.FailedDisksOfPeriod,
+                period.FailedDisks,
+                host => UiMessages.DisksOfHost(host.Disks.Count, host.Host, string.Join(", ", host.Disks)),
+                period.Partial
+            ),
+        ];
+
+    private static Message Describe(CauseReview cause) =>
+        UiMessages.IncidentsOfCause(
+            cause.Incidents,
+            cause.Cause,
+            cause.Worst.Headline,
+            (cause.MeasuredMinutes, cause.EstimatedMinutes) switch
+            {
+                (0, 0) => UiMessages.NoFailureSeen,
+                (var measured, 0) => UiMessages.ClientsFailedFor(measured),
+                (0, var estimated) => UiMessages.ClientsFailedAbout(estimated),
+                var (measured, estimated) => Messages.List(
+                    UiMessages.ClientsFailedFor(measured),
+                    UiMessages.AndEstimated(estimated)
+                ),
+            }
+        );
+
+    private static IEnumerable<Message> ListChanges(PeriodReview period) =>
+        period.Events.Count == 0
+            ? [UiMessages.NoneSeen]
+            :
+            [
+                .. period
+                    .Events.Take(MaxChanges)
+                    .Select(entry => UiMessages.AtTime(Format(entry.At), entry.Change.Words)),
+                .. period.Events.Count > MaxChanges
+                    ? (Message[])[UiMessages.MoreChanges(period.Events.Count - MaxChanges)]
+                    : [],
+            ];
+
+    private static IEnumerable<Message> ListCapacity(CapacityReview space) =>
+        [
+            space is { UsedBytes: { } used, TotalBytes: { } total, WritableBytes: { } writable }
+                ? UiMessages.SpaceInUse(
+                    ByteSizeText.Format(used),
+                    ByteSizeText.Format(total),
+                    ByteSizeText.Format(writable)
+                )
+                : UiMessages.Named(UiMessages.Space, UiMessages.NotKnown),
+            space is { GrowthBytesPerDay: { } growth, FullOn: { } full, DaysUntilFull: { } days }
+                ? UiMessages.Forecast(
+                    ByteSizeText.Format(growth),
+                    space.ForecastBy == "hour" ? UiMessages.ByLastHour : UiMessages.ByBusiestDay,
+                    days,
+                    Format(full)[..10]
+                )
+                : UiMessages.NoForecast,
+            UiMessages.Named(
+                UiMessages.FullestIdc,
+                space.FullestIdc is { } idc
+                    ? UiMessages.IdcHasFree(idc.Idc, Math.Floor(1000 * idc.FreeShare) / 10)
+                    : UiMessages.NotKnown
+            ),
+        ];
+
+    /// <param name="items">Null if they are not known.</param>
+    private static IEnumerable<Message> List<T>(
+        Message label,
+        IEnumerable<T>? items,
+        Func<T, Message> describe,
+        bool isPartial = false
+    ) =>
+        (
+            items?.Select(describe).DefaultIfEmpty(isPartial ? UiMessages.NoneSeen : UiMessages.NoneAtAll)
+            ?? [UiMessages.NotKnown]
+        ).Select(text => UiMessages.Named(label, text));
+
+    private static string Format(DateTimeOffset time) => IncidentMarkdown.FormatTime(time);
+}

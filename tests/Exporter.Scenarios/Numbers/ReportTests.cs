@@ -1,0 +1,256 @@
+using ClustermgrExporter.Formatting;
+using ClustermgrExporter.History;
+using ClustermgrExporter.Status.Review;
+using ClustermgrExporter.Web.Api;
+
+namespace ClustermgrExporter.Scenarios.Numbers;
+
+/// <summary>The history, the log of changes and the report, against what the simulator did.</summary>
+public sealed class ReportTests : IDisposable
+{
+    private readonly ManualClock _clock = new();
+    private readonly SimulatedCluster _cluster;
+    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory();
+    private string _folder;
+    private ExploredExporter _exporter;
+
+    public ReportTests()
+    {
+        _cluster = new(new() { FirstLeader = 1, SchedulersRun = true }, _clock);
+        _folder = _root.CreateSubdirectory("state").FullName;
+        IncidentSteps.Do(_cluster, ["traffic", "20"]);
+        _exporter = Start();
+        Run(60);
+    }
+
+    private IEnumerable<string> Changes =>
+        Report(TimeSpan.FromDays(30))
+            .Clusters[0]
+            .Period.Changes.Reverse()
+            .Select(change => $"{change.Subject} {change.Sentence}".Trim());
+
+    [Theory]
+    [InlineData("host 1 off", 100, "host 1 on", "host 7 off", 400, 2)]
+    [InlineData("host 1 off", 100, "host 1 on", "host 7 off", 100, 1)] // a rolling restart
+    [InlineData("host 1 off", 100, "host 1 on", "host 1 off", 400, 1)] // the same fault
+    [InlineData("host 1 off", 100, "latency 8", "host 7 off", 400, 1)] // host by host
+    [InlineData("process 1 slow", 100, "process all none", "service SCHEDULER off z0", 400, 2)]
+    public void ALongFaultOfAnotherSubjectIsANewIncident(
+        string first,
+        int lasts,
+        string mend,
+        string second,
+        int lastsThen,
+        int incidents
+    )
+    {
+        Play(first, lasts);
+        Play(mend, 40);
+        Play(second, lastsThen);
+
+        var recorded = _exporter.Registry.Incidents.List().OrderBy(incident => incident.Begin).ToList();
+
+        Assert.Equal(incidents, recorded.Count);
+        if (recorded is [var earlier, var later])
+        {
+            Assert.InRange((earlier.End - earlier.Begin).TotalSeconds, 40, lasts + 40);
+            Assert.InRange((later.End - later.Begin).TotalSeconds, lastsThen - 40, lastsThen);
+            Assert.NotEqual(earlier.Title, later.Title);
+        }
+    }
+
+    [Fact]
+    public void ASlowRollingRestartDoesNotFillTheHistory()
+    {
+        for (var host = 1; host <= 6; host++)
+        {
+            Play($"host {host} off", 340);
+            Play($"host {host} on", 35);
+        }
+
+        Assert.InRange(_exporter.Registry.Incidents.List().Count(), 1, 3);
+    }
+
+    [Fact]
+    public void ChangesOutlastARestartInBothLanguagesAndOldStatesAreNoChanges()
+    {
+        Play(
+            "switch balance false; disk 5 broken; repair stalled; disk 9 readonly; service PROXY off z1; host 3 off",
+            60
+        );
+        Play("service PROXY on z1; host 3 on", 400);
+        var before = Changes.ToList();
+
+        Restart(downSeconds: 30);
+
+        Assert.All(
+            (string[])
+                [
+                    "^balance .*disabled",
+                    "^5 disk .*repairing",
+                    "^9 disk .*read-only",
+                    "proxy has restarted",
+                    "blobnode has restarted",
+                ],
+            pattern => Assert.Single(before, change => Regex.IsMatch(change, pattern))
+        );
+        Assert.Equal(before, Changes.SkipLast(1));
+        Assert.Contains("the last observation before was at", Changes.Last(), StringComparison.Ordinal);
+        Assert.Contains(
+            "proxy 已重启",
+            ReviewText.ToMarkdown(Report(TimeSpan.FromDays(1)), Language.Chinese),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void WhatChangesWhileNoExporterRunsIsRecordedAsUncertain()
+    {
+        var stoppedAt = _clock.GetUtcNow();
+
+        Restart(downSeconds: 600, "switch balance false; transfer 2; disk 5 broken; learner 4");
+
+        var uncertain = Report(TimeSpan.FromDays(1))
+            .Clusters[0]
+            .Period.Events.Where(entry => entry.Change.After is not null && entry.Cluster.Length > 0)
+            .ToList();
+        Assert.Equal(["disk", "leader", "member", "switch"], uncertain.Select(entry => entry.Change.Kind).Order());
+        Assert.All(uncertain, entry => Assert.InRange((stoppedAt - entry.Change.After!.Value).TotalSeconds, 0, 10));
+    }
+
+    [Fact]
+    public void AFlappingProcessPushesOutOnlyItsOwnEntries()
+    {
+        Play("switch balance false", 60);
+        var history = _exporter.Registry.Clusters.Single().Publication.History;
+
+        for (var i = 0; i < 1000; i++)
+        {
+            history.Add(
+                new(ClusterChange.Process, "flapping", false, UiMessages.HasRestarted("proxy")) { IsKept = true },
+                _exporter.Analysis.Snapshot.At
+            );
+        }
+
+        Assert.Equal(ChangeJournal.MaxPerSubject + 2, Changes.Count());
+        Assert.Contains(history.EventsAndChanges(), entry => entry.Change.Subject == "balance");
+        Assert.True(Report(TimeSpan.FromMinutes(1)).Clusters[0].Period.MayLackChanges);
+    }
+
+    [Fact]
+    public void TheReportOfAWeekHasTheTrueNumbersAndNamesWhatItHasNotSeen()
+    {
+        const int Day = 86_400;
+        Play("failures 100", 120);
+        Play("failures 0; disk 4 broken", 600);
+        Restart(downSeconds: 2 * Day, "disk 5 broken");
+        Play("failures 100", 60);
+        Play("failures 0", 200);
+        Restart(downSeconds: 4 * Day, isKilled: true);
+        Play("switch balance false; disk 20 broken; repair stalled", 700);
+
+        var report = Report(TimeSpan.FromDays(7));
+
+        var (now, period, capacity) = (report.Clusters[0].Now, report.Clusters[0].Period, report.Clusters[0].Capacity);
+        var disks = _cluster.State.Inventory.Disks;
+        Assert.Equal(3, period.Causes.Sum(cause => cause.MeasuredMinutes), tolerance: 0.2);
+        Assert.Equal(0, period.Causes.Sum(cause => cause.EstimatedMinutes));
+        Assert.Equal(
+            disks.Where(disk => disk.Id is 4 or 5 or 20).Select(disk => $"{disk.Host.Url} {disk.Id}").Order(),
+            period.FailedDisks.SelectMany(host => host.Disks, (host, id) => $"{host.Host} {id}").Order()
+        );
+        Assert.True(period.Partial);
+        Assert.InRange((7 * Day) - period.Gaps.Sum(gap => (gap.To - gap.From).TotalSeconds), 1860 - 70, 1860);
+        Assert.Equal(["balance"], now.TasksOff);
+        Assert.Equal(["20"], now.UnderWay!.Select(disk => disk.Id));
+        Assert.Equal(["4", "5"], now.MayBePulled!.Select(disk => disk.Id));
+        Assert.Equal(["DiskBroken"], now.Pages!.Select(page => page.Name));
+        Assert.Equal(_exporter.Analysis.Storage.LeaderStat!.Blobnodes!.Writable, capacity.WritableBytes);
+        Assert.False(Report(TimeSpan.FromMinutes(10)).Clusters[0].Period.Partial);
+    }
+
+    [Fact]
+    public void WithoutAnAnswerTheReportSaysNotKnownAndTextStaysText()
+    {
+        Play("switch balance <b>[x](y)_z_", 60);
+        var markdown = ReviewText.ToMarkdown(Report(TimeSpan.FromDays(1)), Language.English);
+        Restart(downSeconds: 10, "kill 1 2 3");
+
+        var cluster = Report(TimeSpan.FromDays(1)).Clusters[0];
+
+        Assert.Contains(@"\<b\>\[x\](y)\_z\_", markdown, StringComparison.Ordinal);
+        Assert.All(
+            (object?[])
+                [cluster.Now.TasksOff, cluster.Now.UnderWay, cluster.Now.MayBePulled, cluster.Capacity.UsedBytes],
+            Assert.Null
+        );
+    }
+
+    public void Dispose()
+    {
+        _exporter.Dispose();
+        _cluster.Dispose();
+        _root.Delete(recursive: true);
+    }
+
+    private FleetReview Report(TimeSpan span) =>
+        new PeriodEndpoints(_exporter.Registry, _clock).CreateReport(null, span);
+
+    private ExploredExporter Start()
+    {
+        var access = _cluster
+            .State.Services.Where(service => service.Name == "ACCESS")
+            .Select(service => new Uri(service.Host));
+        return new(
+            new() { Clusters = [StatusCliFixture.Config(_cluster) with { Access = [.. access] }] },
+            _cluster,
+            _clock,
+            _folder,
+            moreFiles: (storage, registry) =>
+                [
+                    new HistoryFiles(storage, registry.Incidents, _clock, Serilog.Core.Logger.None),
+                    new ChangeFile(storage, registry, _clock),
+                ]
+        );
+    }
+
+    /// <param name="isKilled">True to start from the files as they were before the shutdown.</param>
+    private void Restart(int downSeconds, string meanwhile = "latency 8", bool isKilled = false)
+    {
+        if (isKilled)
+        {
+            var copy = _root.CreateSubdirectory("killed").FullName;
+            Array.ForEach(Directory.GetFiles(_folder, "*.json*"), file =>
+                File.Copy(file, Path.Combine(copy, Path.GetFileName(file)))
+            );
+            _folder = copy;
+        }
+        _exporter.Dispose();
+        Do(meanwhile);
+        _clock.Advance(TimeSpan.FromSeconds(downSeconds));
+        _exporter = Start();
+        Run(60);
+    }
+
+    private void Play(string steps, int seconds)
+    {
+        Do(steps);
+        Run(seconds);
+    }
+
+    private void Do(string steps)
+    {
+        _cluster.SendClientRequests();
+        Array.ForEach(steps.Split("; "), step => IncidentSteps.Do(_cluster, step.Split(' ')));
+    }
+
+    private void Run(int seconds)
+    {
+        for (var second = 0; second < seconds; second += 5)
+        {
+            _clock.Advance(TimeSpan.FromSeconds(5));
+            _exporter.Settle();
+        }
+        Assert.Empty(_exporter.Errors);
+    }
+}
