@@ -555,7 +555,7 @@ local requests = d.row('Requests of clients (needs access or a canary in the con
     softMax: 0.1,
     noValue: 'not measured',
   },
-  p.graph('Time of client requests', id=59, w=16, h=8) {
+  p.graph('Time of client requests', id=59, w=24, h=8) {
     help: 'Median and 99th percentile over five minutes. From CubeFS v3.6.0, only the time on blobnodes counts. 5 s
       means 5 s or more. Blank: too few requests, or none is timed. Alert: ClientsSlow. Normal: milliseconds for small
       objects.',
@@ -566,13 +566,6 @@ local requests = d.row('Requests of clients (needs access or a canary in the con
     unit: 's',
     noValue: 'not measured',
     overrides: [p.matching('/p99/', [p.dashed])],
-  },
-  p.graph('Client deletions', id=60, w=8, h=8) {
-    help: 'Deletions of real clients. They count toward no page, and toward no availability. Normal: none failed.',
-    queries: [p.query(q.deletionRate, '{{result}}')],
-    unit: 'reqps',
-    softMax: 1,
-    noValue: 'not measured',
   },
   p.graph('Time since a request worked', id=46, w=12, h=8) {
     help: 'Each canary writes (put), reads (get) and deletes a small blob every 30 s. Alerts: AllClientsFail,

@@ -256,7 +256,7 @@ local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [tot
   sinceLastJob:
     'time() - max by (disk_id, task) (clustermgr_disk_migration_advanced_timestamp_seconds{cluster="$cluster"})',
   waitingJobs: 'max by (task) (%s)' % unfinished('clustermgr_task_migration_jobs'),
-  taskSpeed: 'max by (task) (rate(clustermgr_task_moved_bytes_total{cluster="$cluster"}[5m]))',
+  taskSpeed: 'max by (task) (rate(clustermgr_task_moved_bytes_total{cluster="$cluster"}[$__rate_interval]))',
   kafkaBacklog: 'max by (topic) (clustermgr_kafka_backlog_messages{cluster="$cluster"})',
   disksToRepair: |||
     max(
@@ -340,7 +340,6 @@ local totalOrPeak(total, parts) = '%s\nor max_over_time(%s[$__interval])' % [tot
       and increase(clustermgr_client_request_duration_seconds_count{cluster="$cluster"}[5m]) >= %d
     )
   ||| % [quantile, minRequests],
-  deletionRate: 'max by (result) (rate(clustermgr_client_deletions_total{cluster="$cluster"}[$__rate_interval]))',
   sinceCanarySuccess: |||
     time() - max by (host, endpoint) (clustermgr_canary_last_success_timestamp_seconds{cluster="$cluster"})
   |||,

@@ -596,16 +596,6 @@ public static class Messages
 
     public static Message NoTargetIn(string idc) => Of($"cannot advance: no disk in {idc} can take its units");
 
-    /// <summary>The duration of a request. An infinite one lies above the last bucket of the histogram.</summary>
-    public static Message Latency(double seconds) =>
-        seconds > 5
-            ? OverFiveSeconds
-            : Message.Verbatim(
-                seconds < 0.9995
-                    ? string.Create(CultureInfo.InvariantCulture, $"{Math.Max(1, 1000 * seconds):0} ms")
-                    : string.Create(CultureInfo.InvariantCulture, $"{seconds:0.#} s")
-            );
-
     public static Message OverFiveSeconds => Of($"over 5 s");
 
     public static Message RemainingUnknown => Of($"remaining time not known yet");

@@ -1,8 +1,8 @@
 using Clustermgr.Admin;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
-using ClustermgrExporter.Status.Review;
 using ClustermgrExporter.Web.Api;
+using ClustermgrExporter.Web.Review;
 
 namespace ClustermgrExporter.Commands;
 

@@ -43,7 +43,15 @@ internal static class LabelsReader
 
     /// <summary>Label names of the series about conditions and pages. They work if every scrape has
     /// honor_labels.</summary>
-    public static readonly ImmutableArray<string> Discouraged = ["condition", "page", "scope", "subject", "text"];
+    public static readonly ImmutableArray<string> Discouraged =
+    [
+        "condition",
+        "page",
+        "scope",
+        "subject",
+        "text",
+        "topic",
+    ];
 
     public static ImmutableSortedDictionary<string, string> Read(ConfigSection cluster)
     {

@@ -513,7 +513,7 @@ internal static class UiMessages
         Of($"the exporter {version} has started; the last observation before was at {time} UTC");
 
     public static Message ExporterPaused(string time) =>
-        Of($"nothing was observed since {time} UTC: the exporter was frozen, or its clock jumped");
+        Of($"nothing was observed for {time}: the exporter was frozen, or its clock jumped");
 
     public static Message Reloaded => Of($"reloaded by the exporter");
 

@@ -34,7 +34,7 @@ internal sealed record ClusterFacts(string Cluster, DateTimeOffset Since, Immuta
             (Members, ListMembers(snapshot)),
             (
                 FailedDisks,
-                snapshot.Disks is { KnowsAllFailures: true, Truncated: false } disks
+                snapshot.Disks is var disks && DiskStates.Listed.All(disks.IsWhole)
                     ? string.Join(' ', disks.FailedAt.Keys.Order())
                     : null
             ),

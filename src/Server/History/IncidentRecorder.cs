@@ -315,13 +315,14 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
         var culprits = present.Where(OpenIncident.IsFault).SelectMany(incident => incident.Culprits).ToList();
         if (
-            !open.HasFault
+            (!open.HasFault || FaultAreas.IsAboutProcesses(fault.Cause))
             && open is { Culprits.Count: > 0, Splits: < MaxSplits, IsUnconfirmed: false }
             && culprits.Count > 0
             && !open.Culprits.Overlaps(culprits)
         )
         {
             open.Next = new(Create(fault, snapshot, now, open.Splits + 1), open.Record);
+            open.Culprits.Clear();
         }
         open.Next?.Incident.Update(present, now);
     }

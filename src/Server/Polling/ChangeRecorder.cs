@@ -76,8 +76,10 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
                 : [];
         if (old.PolledOnce && now.WallClockAt - old.WallClockAt > history.Incidents.MaxInterval + MaxPause)
         {
-            var text = UiMessages.ExporterPaused(IncidentMarkdown.FormatTime(old.WallClockAt));
-            changes.Add(new(ClusterChange.Exporter, "", false, text) { IsKept = true, After = old.WallClockAt });
+            var pause = now.WallClockAt - old.WallClockAt;
+            var text = UiMessages.ExporterPaused(DurationText.FormatRough(pause));
+            var since = pause < IncidentArchive.MaxAge ? old.WallClockAt : now.WallClockAt - IncidentArchive.MaxAge;
+            changes.Add(new(ClusterChange.Exporter, "", false, text) { IsKept = true, After = since });
         }
         return changes;
 

@@ -3,10 +3,10 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Metrics.Telemetry;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Status.Review;
 using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Api;
 using ClustermgrExporter.Web.Html;
+using ClustermgrExporter.Web.Review;
 
 namespace ClustermgrExporter.Web;
 

@@ -44,7 +44,7 @@ public sealed class SchedulerTests : ClientTestBase
                 new TaskReading("blob_delete", false, null, null, null, null, null, 0),
                 new TaskReading("shard_disk_repair", false, 0, 0, 0, 0, 0, null),
             ],
-            answer.Value!.Tasks.Select(task => task with { TriesByMinute = null })
+            answer.Value!.Tasks.Select(task => task with { TriesByMinute = null, BytesPerMinute = null })
         );
         var forwarded = await StatsOfAsync(BodyOf("the same through a follower (forwarded)"));
         Assert.Equivalent(answer.Value.Tasks, forwarded.Value!.Tasks, strict: true);

@@ -1,7 +1,7 @@
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Status.Review;
 using ClustermgrExporter.Web.Api;
+using ClustermgrExporter.Web.Review;
 
 namespace ClustermgrExporter.Scenarios.Numbers;
 

@@ -143,7 +143,7 @@ public sealed class SchedulerPollingTests : IDisposable
 
     /// <summary>Unit counts come from clustermgr, so they stay available while the scheduler is down.</summary>
     [Fact]
-    public void RepairIsReportedAsStalledWhileTheSchedulerIsDown()
+    public void RepairCannotAdvanceWhileTheSchedulerIsDown()
     {
         var polled = Polled();
         _cluster.SetDisk(5, SimulatedDiskStatus.Broken);
@@ -154,7 +154,7 @@ public sealed class SchedulerPollingTests : IDisposable
         polled.Run(700);
         var disk = Assert.Single(ProgressFacts.GetDisksInProgress(polled.Analysis.Storage));
         Assert.Equal(
-            (since, "stalled"),
+            (since, "cannot advance: the leading scheduler is down"),
             (disk.AdvancedAt, ProgressFacts.DescribeOutlook(polled.Analysis.Storage, disk).ToString())
         );
     }

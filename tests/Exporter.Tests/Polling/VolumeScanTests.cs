@@ -239,7 +239,11 @@ public sealed class VolumeScanTests : IDisposable
         var (output, exit) = Status(new([host], [], []));
 
         Assert.Equal(0, exit);
-        Assert.StartsWith("prod-z0: without it 805 volumes would lack a unit", output, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "prod-z0: safe\n  without it  805 volumes would lack a unit",
+            output,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("misspelled", output, StringComparison.Ordinal);
     }
 

@@ -235,7 +235,7 @@ public sealed class ApiTests
         "/api/v2/clusters",
         404,
         "no such path; there are /api/v1/clusters, /api/v1/clusters/NAME, /api/v1/events, /api/v1/incidents, /api/v1/alerts, "
-            + "/api/v1/exporter and /api/v1/openapi.yaml"
+            + "/api/v1/changes, /api/v1/report, /api/v1/exporter and /api/v1/openapi.yaml"
     )]
     [InlineData("POST", Clusters, 405, "only GET and HEAD are allowed")]
     [InlineData("DELETE", Clusters + "/prod", 405, "only GET and HEAD are allowed")]

@@ -81,7 +81,7 @@ public sealed partial class StatusPageTests
 
         Assert.Empty(report.FindTable("alerts")?.Rows ?? []);
 
-        Assert.Equal(Line, Assert.Single(report.FindTable("findings")!.Rows).Cells[^1].Text);
+        Assert.Equal(Line, Assert.Single(report.WithoutDetails().FindTable("findings")!.Rows).Cells[^1].Text);
         Assert.Contains(
             $"<summary>{Line}</summary>",
             Markup.FromTemplate(new IncidentsTemplate { Status = page, Last = null }.Render).ToString(),

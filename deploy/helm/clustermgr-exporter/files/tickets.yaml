@@ -17,6 +17,9 @@
 - alert: ClustermgrCertificateExpires
   for: 600s
   keep_firing_for: 0s
+- alert: ClustermgrClientsSlow
+  for: 600s
+  keep_firing_for: 120s
 - alert: ClustermgrCodeModeNotLoaded
   for: 900s
   keep_firing_for: 0s

@@ -31,7 +31,7 @@ internal static class SlowClients
             ? kind.Unknown
             : kind.Decide(blobs <= MaxBlobsPerWrite * writes.Count, () =>
                 [
-                    $"Writes are slow: over half take more than {Messages.Latency(limit!.Value)}.",
+                    $"Writes are slow: over half take more than {Histogram.Describe(limit!.Value)}.",
                     "They succeed, and they are not large. Look for slow blobnodes, disks or links.",
                 ]
             );

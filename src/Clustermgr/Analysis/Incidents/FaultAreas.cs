@@ -34,6 +34,8 @@ public static class FaultAreas
 
     public static bool IsAboutDisks(string cause) => Find(cause) == ConditionKind.DiskBroken.Name;
 
+    public static bool IsAboutProcesses(string cause) => Find(cause) == ConditionKind.BlobnodeDown.Name;
+
     /// <summary>Returns a value that is equal for causes of the same area.</summary>
     public static string Find(string cause)
     {

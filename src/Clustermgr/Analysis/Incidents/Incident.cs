@@ -60,11 +60,11 @@ public sealed record Incident(
     /// <summary>The number of members, IDCs and hosts that have the fault.</summary>
     public int Extent => Subjects.Length + Hosts.Length;
 
-    /// <summary>What has the fault: the processes, the disks, or else the members or IDCs.</summary>
+    /// <summary>What has the fault: the processes, the disks, the members or IDCs, or else the cause.</summary>
     public IEnumerable<string> Culprits =>
         !Hosts.IsEmpty ? Hosts.Select(host => host.Url)
         : FaultAreas.IsAboutDisks(Cause) ? Remediation.SelectMany(step => step.Targets)
-        : Subjects;
+        : Subjects.DefaultIfEmpty(Cause);
 
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
 

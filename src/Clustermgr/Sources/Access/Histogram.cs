@@ -15,6 +15,16 @@ public sealed record Histogram(ImmutableArray<long> Buckets, double Seconds)
     internal bool IsPlausible =>
         Seconds >= 0 && Buckets.Zip(Buckets.Prepend(0), (count, below) => count >= below).All(holds => holds);
 
+    /// <summary>Describes a quantile, or any other duration of a request.</summary>
+    public static Message Describe(double seconds) =>
+        seconds > 5
+            ? Messages.OverFiveSeconds
+            : Message.Verbatim(
+                seconds < 0.9995
+                    ? string.Create(CultureInfo.InvariantCulture, $"{Math.Max(1, 1000 * seconds):0} ms")
+                    : string.Create(CultureInfo.InvariantCulture, $"{seconds:0.#} s")
+            );
+
     public Histogram Add(Histogram other) => Count == 0 ? other : Add(other, 1);
 
     internal Histogram Since(Histogram earlier) => Add(earlier, -1);

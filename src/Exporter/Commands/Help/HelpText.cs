@@ -26,7 +26,7 @@ internal static class HelpText
     [
         ("Set up", ["init", "doctor", "test-page", "rules", "dashboards"]),
         ("Run", ["serve", "demo", "healthcheck"]),
-        ("Inspect", ["status", "history", "runbook"]),
+        ("Inspect", ["status", "history", "report", "runbook"]),
         ("Show and change a cluster", ["disk", "task", "member", "leader"]),
         ("Other commands", ["simulate", "rehearse", "alerting", "completion", "man", "version"]),
     ];

@@ -29,7 +29,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     /// <summary>Why any removal is unsafe now, whatever its impact on the volumes; null if nothing is known.</summary>
     public string? Hazard { get; private init; }
 
-    /// <summary>The answer to print first; null without --without-*.</summary>
+    /// <summary>The answer of --without-* under the rule of --fail-on; null for the default rule.</summary>
     public MaintenanceAnswer? Answer { get; init; }
 
     /// <summary>Why the check gives no all-clear, such as reads that missed their deadline; null if it may.</summary>
@@ -143,7 +143,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     public ReportDocument CreateDocument(bool watched) =>
         StatusDocument.Create(
             Status,
-            Answer is { } answer
+            (Answer ?? new ExitRule(Severity.Ticket).Answer(this)) is { } answer
                 ? new($"{answer}", answer.Safety == Safety.Safe ? TextStyle.Healthy : TextStyle.Page)
                 : new(
                     Verdict.Text,

@@ -15,8 +15,8 @@ internal sealed class LatencyDocument(Histogram histogram)
     public Message Describe() =>
         histogram.FindQuantile(0.5) is { } median
             ? UiMessages.Percentiles(
-                Messages.Latency(median),
-                histogram.FindQuantile(0.99) is { } tail ? Messages.Latency(tail) : UiMessages.NotKnown
+                Histogram.Describe(median),
+                histogram.FindQuantile(0.99) is { } tail ? Histogram.Describe(tail) : UiMessages.NotKnown
             )
             : UiMessages.TooFewRequests;
 }

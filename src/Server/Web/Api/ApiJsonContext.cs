@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using ClustermgrExporter.Status.Documents;
-using ClustermgrExporter.Status.Review;
+using ClustermgrExporter.Web.Review;
 
 namespace ClustermgrExporter.Web.Api;
 

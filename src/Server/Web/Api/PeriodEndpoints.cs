@@ -1,6 +1,6 @@
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Status.Review;
+using ClustermgrExporter.Web.Review;
 
 namespace ClustermgrExporter.Web.Api;
 

@@ -34,7 +34,7 @@ internal static class LatencyPlots
             Format = value =>
                 value == 0 ? "0"
                 : value > 5 ? "> 5 s"
-                : $"{Messages.Latency(value)}",
+                : $"{Histogram.Describe(value)}",
         }.Render();
 
     private static double? Limit(double? seconds) => seconds > Top ? Top : seconds;

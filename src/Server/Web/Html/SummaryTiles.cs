@@ -185,7 +185,7 @@ internal static class SummaryTiles
             ? Tile(
                 UiMessages.WriteTime,
                 requests.WriteLatency!.Median is { } median
-                    ? Messages.Latency(median.Over ? double.PositiveInfinity : median.Seconds)
+                    ? Histogram.Describe(median.Over ? double.PositiveInfinity : median.Seconds)
                     : UiMessages.NotKnown,
                 times,
                 analysis.AreWritesSlow

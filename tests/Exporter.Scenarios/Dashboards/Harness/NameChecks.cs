@@ -13,7 +13,8 @@ internal static partial class NameChecks
     private static readonly ImmutableDictionary<string, ImmutableArray<string>> Labels = Catalogue
         .Cluster.Select(entry => entry.Family)
         .Append(PageFamilies.Tickets.Family)
-        .ToImmutableDictionary(family => family.Name, family => family.Labels)
+        .SelectMany(SampleNames)
+        .ToImmutableDictionary(sample => sample.Name, sample => (ImmutableArray<string>)[.. sample.Labels])
         // Prometheus adds the job and instance labels to the exporter's own series.
         .AddRange(
             ExporterSeries

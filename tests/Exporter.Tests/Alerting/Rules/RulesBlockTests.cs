@@ -170,6 +170,11 @@ public sealed class RulesBlockTests : IDisposable
             var loaded = Load($"rules: {{ set: {{ {alert}: {{ {name}: {value} }} }} }}");
 
             Assert.Empty(loaded.Errors.Concat(loaded.Warnings));
+            if (alert == "ClientsSlow")
+            {
+                Assert.Equal(bound, loaded.Config!.RuleSettings.SlowWriteSeconds); // its condition applies it
+                continue;
+            }
             var (shipped, changed) = Assert.Single(
                 BuiltInRules.LoadShipped().All.Zip(BuiltInRules.Load(loaded.Config!).All),
                 pair => !GetNumbers(pair.First).SequenceEqual(GetNumbers(pair.Second))

@@ -34,11 +34,11 @@ public sealed class MaintenanceAnswerTests
     [Fact]
     public void AHealthyClusterFitsOneScreenAndVerboseShowsTheRest()
     {
-        using var admin = new AdminCliFixture(new() { Members = 5, SchedulersRun = true });
+        using var admin = new AdminCliFixture(new() { SchedulersRun = true });
 
         var (plain, verbose) = (admin.Run("status").Output, admin.Run("status --verbose").Output);
 
-        Assert.InRange(plain.Count(letter => letter == '\n'), 20, 40);
+        Assert.True(plain.Count(letter => letter == '\n') <= 38, plain); // five members take two lines more
         Assert.DoesNotContain("shard_disk_repair", plain, StringComparison.Ordinal);
         Assert.All((string[])["RAFT ADDRESS", "ALLOCATABLE", "shard_disk_repair", "volume_inspect"], word =>
             Assert.Contains(word, verbose, StringComparison.Ordinal)

@@ -7,7 +7,7 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Hosts;
 
-namespace ClustermgrExporter.Status.Review;
+namespace ClustermgrExporter.Web.Review;
 
 /// <summary>What is open in a cluster now, as one would hand it over. A list is null if it is not known.</summary>
 internal sealed class CurrentReview(ClusterStatus status)

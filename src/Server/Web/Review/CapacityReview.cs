@@ -3,7 +3,7 @@ using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
-namespace ClustermgrExporter.Status.Review;
+namespace ClustermgrExporter.Web.Review;
 
 /// <summary>The space of the blobnodes, and how long it lasts. Unknown values are null.</summary>
 internal sealed class CapacityReview(ClusterStatus status)

@@ -2,7 +2,7 @@ using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 
-namespace ClustermgrExporter.Status.Review;
+namespace ClustermgrExporter.Web.Review;
 
 /// <summary>Puts a report into words, for Markdown and for the status page.</summary>
 internal static class ReviewText

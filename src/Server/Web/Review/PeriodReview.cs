@@ -3,7 +3,7 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Web.Api;
 
-namespace ClustermgrExporter.Status.Review;
+namespace ClustermgrExporter.Web.Review;
 
 /// <summary>What has happened to a cluster in a period, as far as the exporter has seen it and still holds
 /// it.</summary>

@@ -4,7 +4,7 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Verdicts;
 
-namespace ClustermgrExporter.Status.Review;
+namespace ClustermgrExporter.Web.Review;
 
 /// <summary>The report on a period, built from what the exporter holds.</summary>
 /// <param name="Clusters">The worst first.</param>
