@@ -72,7 +72,9 @@ internal static partial class QueryChecks
         {
             yield return $"{where}: an expression of {text.Length} characters";
         }
-        if (Interval().Match(RateWithFallback().Replace(text, "")) is { Success: true } interval)
+        // The percentiles are those of five minutes, as in status.
+        var isPercentile = text.Contains("clustermgr_client_request_duration_seconds", StringComparison.Ordinal);
+        if (!isPercentile && Interval().Match(RateWithFallback().Replace(text, "")) is { Success: true } interval)
         {
             yield return $"{where}: a fixed interval: {interval.Value}";
         }
