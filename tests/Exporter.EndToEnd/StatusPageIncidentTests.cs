@@ -102,6 +102,60 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         opened.AssertNoBrowserErrors();
     }
 
+    [Fact]
+    public async Task WithTwoFaultsEachRunbookHasItsOwnDiskAndItsCommandRuns()
+    {
+        var cluster = WatchedClusters.Cluster(new() { DisksPerBlobnode = 11 });
+        Assert.True(cluster.Simulated.SetDisk(20, SimulatedDiskStatus.Broken));
+        await using var watched = await StartAsync(cluster);
+        await using var opened = await OpenAsync(watched);
+        var page = opened.Page;
+
+        await page.Locator(".incident .steps a").First.ClickAsync();
+        await Expect(page.Locator("section:has(#clustermgrdiskbroken) pre").First).ToContainTextAsync("disk show DISK");
+        await page.GoBackAsync();
+        await page.Locator(".incident summary").First.ClickAsync();
+        await page.Locator("a.runbook[href*='disk=5&']").ClickAsync();
+        await Expect(page.Locator(".origin")).ToContainTextAsync("about disk 5, ");
+        await page.Locator("section:has(#clustermgrdiskbroken) .copy").First.ClickAsync();
+
+        var words = (await page.EvaluateAsync<string>("() => navigator.clipboard.readText()")).Split(
+            (char[]?)null,
+            StringSplitOptions.RemoveEmptyEntries
+        );
+        var (exit, output, error) = await ExporterProcess.RunAsync(
+            [.. words.Skip(1).Where(word => word != "--watch")],
+            Ct
+        );
+        Assert.Equal((1, "", "prod: disk 5"), (exit, error, output.Split('\n')[0]));
+        await page.GoBackAsync();
+        await Expect(page.Locator(".incident details").First).ToHaveAttributeAsync("open", "");
+        opened.AssertNoBrowserErrors();
+    }
+
+    [Fact]
+    public async Task ASearchThatWasSentIsInViewAndOutlastsAClickOnARange()
+    {
+        await using var watched = await StartAsync(WatchedClusters.Cluster(new() { DisksPerBlobnode = 11 }));
+        await using var opened = await OpenAsync(watched);
+        var page = opened.Page;
+
+        await opened.GoAsync("?cluster=prod&find=10.1.0.1:/DATA/DISK1/");
+
+        await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(1);
+        await Expect(page.Locator(".find tbody tr")).ToBeInViewportAsync();
+        await Expect(page.Locator(".find tbody tr")).ToContainTextAsync("Drop it first");
+        await page.Locator(".ranges a").First.ClickAsync();
+        await Expect(page).ToHaveURLAsync(new Regex("range=10m&find="));
+        await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(1);
+        await page.GetByRole(AriaRole.Link, new() { Name = "Timeline" }).ClickAsync();
+        await Expect(page.Locator(".facts")).ToContainTextAsync("disk 5 is broken");
+        await page.Locator(".up a").ClickAsync();
+        await Expect(page).ToHaveURLAsync(new Regex(@"\?cluster=prod$"));
+        await Expect(page.Locator("header a[href='runbooks?cluster=prod']")).ToHaveCountAsync(1);
+        opened.AssertNoBrowserErrors();
+    }
+
     private static Task<WatchedClusters> StartAsync(LocalCluster cluster)
     {
         Assert.True(cluster.Simulated.SetDisk(5, SimulatedDiskStatus.Broken));

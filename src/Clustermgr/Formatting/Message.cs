@@ -3,7 +3,7 @@ namespace Clustermgr.Formatting;
 /// <summary>Text that is translated when it is rendered; see <see cref="Messages"/>.</summary>
 /// <param name="Key">The key in the translation tables; empty for text that is never translated.</param>
 /// <param name="English">The English text, as a composite format string.</param>
-public sealed record Message(string Key, string English, object?[] Arguments)
+public sealed partial record Message(string Key, string English, object?[] Arguments)
 {
     /// <summary>The shorter message that this one only elaborates; null if there is none.</summary>
     internal Message? Gist { get; init; }
@@ -21,7 +21,18 @@ public sealed record Message(string Key, string English, object?[] Arguments)
     /// <summary>Text about an alert or condition. The English sentence is free text, so other languages show a fixed
     /// summary for the alert name, followed by the subject.</summary>
     public static Message ForAlert(string name, string english, string subject) =>
-        new($"alert.{name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant()}", "{0}", [english, subject]);
+        new(
+            $"alert.{name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant()}",
+            "{0}",
+            [english, ForSubject(subject)]
+        );
+
+    /// <summary>The subject of an alert, such as "disk 5" or "proxies of z1". Other languages look up its first
+    /// words.</summary>
+    public static Message ForSubject(string subject) =>
+        Subject().Match(subject) is { Success: true } match
+            ? new($"subject.{match.Groups["words"].Value}", "{1}", [match.Groups["name"].Value, subject])
+            : Verbatim(subject);
 
     /// <summary>Leaves out the subject of an English sentence that begins with it, for a row that names it.</summary>
     public Message WithoutSubject(string subject) =>
@@ -49,4 +60,7 @@ public sealed record Message(string Key, string English, object?[] Arguments)
         this is { English: "{0}", Arguments: [string text, ..] }
             ? text
             : string.Format(CultureInfo.InvariantCulture, English, Arguments);
+
+    [GeneratedRegex(@"^(?<words>[a-z_]+(?: [a-z]+| IDCs)*)(?: (?<name>\S*[0-9A-Z].*))?$")]
+    private static partial Regex Subject();
 }

@@ -603,4 +603,28 @@ public static class Messages
     public static Message About(object time) => Of($"about {time}");
 
     public static Message UnderAMinute => Of($"less than a minute");
+
+    public static Message RemovePath(string path) =>
+        Of($"before the blobnode starts again, take {path} out of disks in its file");
+
+    public static Message OrNewDisk(Message step) => Of($"{step}, or put a new disk there");
+
+    public static Message OrNewDiskLater(Message step) => Of($"{step}, or put a new disk there once it is repaired");
+
+    public static Message UnitsUncounted => Of($"its units cannot be counted now");
+
+    public static Message EmptyForGood(Message next) => Of($"no unit of any volume is on it, and none will be; {next}");
+
+    public static Message EmptyNow(Message next) => Of($"no unit of any volume is on it; {next}");
+
+    public static Message UnitsAreLeft => Of($"volumes still have units on it, and no task is moving them");
+
+    public static Message EmptyButInService =>
+        Of($"no unit of any volume is on it, and new ones may be placed there: drop it first");
+
+    public static Message RepairUnfinished => Of($"its repair has not finished");
+
+    public static Message UnitsStillMove => Of($"its units are still being moved");
+
+    public static Message DiskInUse => Of($"it is in use");
 }

@@ -97,7 +97,7 @@ internal static class HistoryCommand
                             IncidentMarkdown.FormatTime(incident.Begin),
                             IncidentMarkdown.DescribeDuration(incident),
                             incident.Cluster,
-                            IncidentMarkdown.DescribeImpact(incident.Impact),
+                            $"{IncidentMarkdown.DescribeImpact(incident.Impact)}",
                             incident.DescribeWritesFailedFor() ?? "-",
                             $"{incident.GetFault()}{incident.DescribeSubjects()}{(incident.Ongoing ? " (open)" : "")}",
                         ]

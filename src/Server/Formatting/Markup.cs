@@ -30,6 +30,10 @@ internal sealed class Markup
 
     public static Markup FromTemplate(Action<StringBuilder, Language> render) => Defer(render);
 
+    /// <summary>Escapes a text that depends on the language.</summary>
+    public static Markup FromText(Func<Language, string> text) =>
+        FromTemplate((html, language) => html.Append(HtmlEncoder.Default.Encode(text(language))));
+
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
         var markup = new Markup();

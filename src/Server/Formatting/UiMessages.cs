@@ -83,8 +83,8 @@ internal static class UiMessages
 
     public static Message ExpiredDisks(object count) => Of($"{count} offline");
 
-    public static Message WritableShare(string? percent, string capacity) =>
-        Of($"{percent} of the {capacity} that user data can fill");
+    public static Message WritableShare(string? percent, string capacity, string? used) =>
+        Of($"{percent} of {capacity} writable, {used} used");
 
     public static Message FullInByDay(Message share, Message time) =>
         Of($"{share}; full in {time} at the recent daily growth");
@@ -187,19 +187,20 @@ internal static class UiMessages
     public static Message ClientReads => Of($"client reads");
     public static Message ClientWrites => Of($"client writes");
 
-    public static Message AlertCleared(string alert, string subject) => Of($"{alert} cleared before it fired{subject}");
+    public static Message AlertCleared(string alert, Message subject) =>
+        Of($"{alert} cleared before it fired{subject}");
 
     public static Message MemberUp(ulong? node) => Of($"member up as node {node}");
 
-    public static Message MemberUpAgain(ulong? node, string time, string outcome) =>
+    public static Message MemberUpAgain(ulong? node, string time, Message outcome) =>
         Of($"member up again as node {node}; it was down for {time} (last error: {outcome})");
 
-    public static Message MemberStillDown(string? time, string reason) =>
+    public static Message MemberStillDown(string? time, Message reason) =>
         Of($"member still down after {time}; the error has changed to {reason}");
 
-    public static Message MemberNeverUp(string reason) => Of($"member down since the first poll; {reason}");
+    public static Message MemberNeverUp(Message reason) => Of($"member down since the first poll; {reason}");
 
-    public static Message MemberWentDown(string time, string reason) =>
+    public static Message MemberWentDown(string time, Message reason) =>
         Of($"member down after being up for {time}; {reason}");
 
     public static Message UnknownField(string path) => Of($"its /stat response has an unknown field, {path}");
@@ -235,7 +236,7 @@ internal static class UiMessages
 
     public static Message NamedNode(string name, ulong node) => Of($"{name} (node {node})");
 
-    public static Message AlertResolved(string alert, string subject) => Of($"{alert} resolved{subject}");
+    public static Message AlertResolved(string alert, Message subject) => Of($"{alert} resolved{subject}");
 
     public static Message EventsBegin(object time) => Of($"Events begin at {time}.");
 
@@ -354,9 +355,9 @@ internal static class UiMessages
     public static Message RequestRates(string writes, string reads) =>
         Of($"{writes} writes and {reads} reads a second");
 
-    public static Message PageOpened(string title) => Of($"page opened: {title}");
+    public static Message PageOpened(Message title) => Of($"page opened: {title}");
 
-    public static Message PageResolved(string title) => Of($"page resolved: {title}");
+    public static Message PageResolved(Message title) => Of($"page resolved: {title}");
 
     public static Message SortBy => Of($"Sort by");
 
@@ -503,7 +504,7 @@ internal static class UiMessages
     public static Message PastIncidents => Of($"Past incidents");
     public static Message NoPastIncident => Of($"No past incidents.");
     public static Message OlderIncidents => Of($"Older ones are listed by");
-    public static Message NoSuchIncident => Of($"No such incident: incidents are kept for 30 days");
+    public static Message NoSuchIncident => Of($"No such incident");
 
     public static Message HasRestarted(string role) => Of($"{role} has restarted");
 
@@ -526,7 +527,7 @@ internal static class UiMessages
 
     public static Message Named(Message name, Message value) => Of($"{name}: {value}");
 
-    public static Message AtTime(string time, Message text) => Of($"{time} {text}");
+    public static Message Followed(object start, Message text) => Of($"{start} {text}");
 
     public static Message Report => Of($"Report");
 
@@ -574,8 +575,8 @@ internal static class UiMessages
 
     public static Message DisksOfHost(int count, string host, string ids) => Of($"{count} on {host} ({ids})");
 
-    public static Message IncidentsOfCause(int count, string cause, Message worst, Message failures) =>
-        Of($"{count} × {cause}, the worst “{worst}”; {failures}");
+    public static Message IncidentsOfCause(int count, Message worst, Message failures) =>
+        Of($"{count} like “{worst}”; {failures}");
 
     public static Message NoFailureSeen => Of($"no client was seen to fail");
 
@@ -609,4 +610,116 @@ internal static class UiMessages
     public static Message FullestIdc => Of($"IDC with the smallest share of free chunks");
 
     public static Message IdcHasFree(string idc, double percent) => Of($"{idc}, {percent}%");
+
+    public static Message Failure(Message outcome, string detail) => Of($"{outcome}: {detail}");
+
+    public static Message CameFrom(Message subject) =>
+        Of($"You came from an incident about {subject}. Only commands that read have it filled in.");
+
+    public static Message InEnglish => new(nameof(InEnglish), "", []);
+
+    public static Message Operations => Of($"Operations");
+
+    public static Message AlertingReference => Of($"Alerting reference");
+
+    public static Message SidecarManual => Of($"Sidecars");
+
+    public static Message Upgrading => Of($"Upgrading");
+
+    public static Message Limits => Of($"Limits");
+
+    public static Message MetricsReference => Of($"Metrics reference");
+
+    public static Message DiskWasReplaced => Of($"a new disk has taken its place: do not pull that one");
+
+    public static Message StartItsHost => Of($"Start its host.");
+
+    public static Message MarkItBrokenFirst => Of($"Mark it as broken first.");
+
+    public static Message DropItFirst => Of($"Drop it first.");
+
+    public static Message PartialMatch => Of($"Nothing matches exactly. These only contain your text.");
+
+    public static Message NoSuchDisk => Of($"No such disk.");
+
+    public static Message Timeline => Of($"Timeline");
+
+    public static Message MomentsAgo(Message headline) => Of($"Moments ago: {headline}");
+
+    public static Message Healed(Message summary) => Of($"{summary}");
+
+    public static Message AlertTotals(Message pages, Message tickets, int pending, Message clusters) =>
+        Of($"{pages} and {tickets} firing, {pending} pending, in {clusters}");
+
+    public static Message WhyNoIncident =>
+        Of(
+            $"It may be older than 30 days, belong to another exporter, or have been lost in a restart without storage."
+        );
+
+    public static Message InBrackets(Message list, string more) => Of($" ({list}{more})");
+
+    public static Message WithSubjects(Message fault, Message subjects) => Of($"{fault} ({subjects})");
+
+    public static Message ContinuesAs(Message title) => Of($"Continues as \"{title}\"");
+
+    public static Message Cause => Of($"Cause");
+
+    public static Message WorstImpact => Of($"Worst impact");
+
+    public static Message Start => Of($"Start");
+
+    public static Message End => Of($"End");
+
+    public static Message Duration => Of($"Duration");
+
+    public static Message IncidentName => Of($"Incident");
+
+    public static Message TimeInUtc => Of($"Time (UTC)");
+
+    public static Message Event => Of($"Event");
+
+    public static Message OrEarlier(string time) => Of($"{time} or earlier");
+
+    public static Message OrLater(string time) => Of($"{time} or later");
+
+    public static Message StillOpen(string time) => Of($"still open; last seen {time}");
+
+    public static Message ClientWritesFailed => Of($"Client writes failed");
+
+    public static Message ClientReadsFailed => Of($"Client reads failed");
+
+    public static Message CountedFailures(Message writes, Message reads) =>
+        Of($"{writes} and {reads}, counted by running access services");
+
+    public static Message FailuresUnmeasured => Of($"not measured");
+
+    public static Message FromTo(string from, string to, string duration, Message note) =>
+        Of($"{from} to {to} ({duration}{note})");
+
+    public static Message IsEstimated => Of($", estimated");
+
+    public static Message Estimated(Message requests) => Of($"{requests} (estimated)");
+
+    public static Message NotObserved => Of($"not observed");
+
+    public static Message Clauses(Message first, Message second) => Of($"{first}; {second}");
+
+    public static Message AlertFired(string name) => Of($"Alert {name} fired");
+
+    public static Message OfClientWrites => Of($"client writes");
+
+    public static Message OfClientReads => Of($"client reads");
+
+    public static Message FailuresBegin(Message requests) => Of($"Start of failing {requests}");
+
+    public static Message FailuresEnd(Message requests) => Of($"Last failing {requests}");
+
+    public static Message ClusterLeft => Of($"Unknown from here on: the cluster left the configuration");
+
+    public static Message UnknownUntil(string time) =>
+        Of($"Unknown until {time}: the exporter was stopped or frozen, or its clock jumped");
+
+    public static Message EndOfIncident => Of($"End of this incident");
+
+    public static Message EventsNewestFirst => Of($"Events, newest first");
 }

@@ -21,7 +21,10 @@ internal static class AlertChanges
 
         foreach (var (key, alert) in previous.Where(entry => !current.ContainsKey(entry.Key)))
         {
-            var subject = alert.Subject.Length > 0 ? $": {alert.Subject}" : "";
+            var subject =
+                alert.Subject.Length > 0
+                    ? UiMessages.Named(Message.Verbatim(""), Message.ForSubject(alert.Subject))
+                    : Message.Verbatim("");
             var text = alert.FiresAt is null
                 ? UiMessages.AlertResolved(alert.Name, subject)
                 : UiMessages.AlertCleared(alert.Name, subject);
@@ -33,11 +36,14 @@ internal static class AlertChanges
         [
             .. after
                 .Open.ExceptBy(before.Open.Select(page => page.Key), page => page.Key)
-                .Select(page => Create(page, isBad: true, UiMessages.PageOpened(page.Title))),
+                .Select(page => Create(page, isBad: true, UiMessages.PageOpened(Describe(page)))),
             .. before
                 .Open.ExceptBy(after.Open.Select(page => page.Key), page => page.Key)
-                .Select(page => Create(page, isBad: false, UiMessages.PageResolved(page.Title))),
+                .Select(page => Create(page, isBad: false, UiMessages.PageResolved(Describe(page)))),
         ];
+
+    private static Message Describe(Page page) =>
+        Message.ForAlert($"{page.Key.Kind}", page.Title, page.Key.Subject.Label);
 
     private static ClusterChange Create(Page page, bool isBad, Message text) =>
         new(ClusterChange.Alert, $"{page.Key.Kind}", isBad, text) { Part = page.Key.Subject.Label };

@@ -38,5 +38,5 @@ internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Mess
     public Message Words =>
         Subject.Length == 0
             ? Text
-            : UiMessages.Named(Kind == Disk ? UiMessages.DiskId(Subject) : Message.Verbatim(Subject), Text);
+            : UiMessages.Named(Kind == Disk ? UiMessages.DiskId(Subject) : Message.ForSubject(Subject), Text);
 }

@@ -64,11 +64,15 @@ internal static class ClusterChanges
             return null;
         }
         var lasted = old.Since is { } since ? DurationText.FormatRough(at - since) : null;
-        var why = $"{LabelNames.ToLabel(now.Outcome.Value)}: {now.Detail}";
+        var why = UiMessages.Failure(Message.ForState(LabelNames.ToLabel(now.Outcome.Value)), now.Detail);
         var text = (now.Up, lasted) switch
         {
             (true, null) => UiMessages.MemberUp(now.NodeId),
-            (true, _) => UiMessages.MemberUpAgain(now.NodeId, lasted, LabelNames.ToLabel(old.Outcome!.Value)),
+            (true, _) => UiMessages.MemberUpAgain(
+                now.NodeId,
+                lasted,
+                Message.ForState(LabelNames.ToLabel(old.Outcome!.Value))
+            ),
             _ when old.ReportedOutcome is not (null or Outcome.Ok) => UiMessages.MemberStillDown(lasted, why),
             (_, null) => UiMessages.MemberNeverUp(why),
             _ => UiMessages.MemberWentDown(lasted, why),

@@ -4,7 +4,7 @@ namespace ClustermgrExporter.History;
 
 internal sealed class IncidentArchive(TimeProvider time)
 {
-    public const int MaxBytes = 8 << 20,
+    public const int MaxBytes = 24 << 20,
         MaxPerCluster = 200;
 
     public static readonly TimeSpan MaxAge = TimeSpan.FromDays(30);

@@ -1,5 +1,6 @@
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 
@@ -8,53 +9,66 @@ internal static partial class IncidentMarkdown
     /// <summary>The precision of an incident's end time: the 10 s evaluation interval plus a margin.</summary>
     private static readonly TimeSpan Resolution = TimeSpan.FromSeconds(15);
 
-    public static string Format(IncidentRecord incident)
+    public static string Format(IncidentRecord incident) => Format(incident, Language.English);
+
+    public static string Format(IncidentRecord incident, Language language)
     {
         string[] lines =
         [
-            $"# {Escape($"{incident.Cluster}: {incident.Title}")}",
+            $"# {Escape(incident.Cluster)}: {Say(incident.Headline)}",
             "",
-            $"| Incident | {incident.Id} |",
+            $"| {Say(UiMessages.IncidentName)} | {incident.Id} |",
             "|---|---|",
-            .. ListFacts(incident).Select(fact => $"| {fact.Name} | {Escape(fact.Value)} |"),
+            .. ListFacts(incident).Select(fact => $"| {Say(fact.Name)} | {Say(fact.Value)} |"),
             "",
-            "| Time (UTC) | Event |",
+            $"| {Say(UiMessages.TimeInUtc)} | {Say(UiMessages.Event)} |",
             "|---|---|",
-            .. ListTimeline(incident).Select(entry => $"| {FormatTime(entry.At)} | {Escape(entry.Text)} |"),
-            .. incident.Omitted > 0 ? (string[])["", $"Entries omitted from the middle: {incident.Omitted}."] : [],
+            .. ListTimeline(incident)
+                .Select(entry => $"| {FormatTime(entry.At)} | {Say(entry.Words ?? Message.Verbatim(entry.Text))} |"),
+            .. incident.Omitted > 0 ? (string[])["", Say(UiMessages.EventsOmitted(incident.Omitted))] : [],
         ];
         return $"{string.Join('\n', lines)}\n";
+
+        string Say(Message message) => Escape(language.Format(message));
     }
 
-    public static (string Name, string Value)[] ListFacts(IncidentRecord incident)
+    public static (Message Name, Message Value)[] ListFacts(IncidentRecord incident)
     {
-        var subjects = incident.Subjects.IsEmpty ? "" : $" ({string.Join(", ", incident.Subjects)})";
+        var fault = incident.FaultWords ?? Message.Verbatim(incident.GetFault());
+        var (begin, end) = (FormatTime(incident.Begin), FormatTime(incident.End));
         return
         [
-            ("Cause", $"{incident.Cause}{subjects}"),
-            ("Worst impact", DescribeImpact(incident.Impact)),
-            ("Start", $"{FormatTime(incident.Begin)}{(IsBeginUnknown(incident) ? " or earlier" : "")}"),
             (
-                "End",
-                incident.Ongoing
-                    ? $"still open; last seen {FormatTime(incident.End)}"
-                    : $"{FormatTime(incident.End)}{(IsEndUnknown(incident) ? " or later" : "")}"
+                UiMessages.Cause,
+                incident.Subjects.IsEmpty ? fault : UiMessages.WithSubjects(fault, incident.ListSubjects(int.MaxValue))
             ),
-            ("Duration", DescribeDuration(incident)),
-            ("Client writes failed", Describe(incident.WriteFailures)),
-            ("Client reads failed", Describe(incident.ReadFailures)),
+            (UiMessages.WorstImpact, DescribeImpact(incident.Impact)),
+            (UiMessages.Start, IsBeginUnknown(incident) ? UiMessages.OrEarlier(begin) : Message.Verbatim(begin)),
             (
-                "Failed requests",
+                UiMessages.End,
+                incident.Ongoing ? UiMessages.StillOpen(end)
+                : IsEndUnknown(incident) ? UiMessages.OrLater(end)
+                : Message.Verbatim(end)
+            ),
+            (UiMessages.Duration, Message.Verbatim(DescribeDuration(incident))),
+            (UiMessages.ClientWritesFailed, Describe(incident.WriteFailures)),
+            (UiMessages.ClientReadsFailed, Describe(incident.ReadFailures)),
+            (
+                UiMessages.FailedRequests,
                 incident.FailedRequests is var (writes, reads)
-                    ? $"{Pluralizer.Count(writes, "write")} and {Pluralizer.Count(reads, "read")}, "
-                        + "counted by running access services"
-                    : "not measured"
+                    ? UiMessages.CountedFailures(Count(writes, "write"), Count(reads, "read"))
+                    : UiMessages.FailuresUnmeasured
             ),
             (
-                "Alerts",
-                incident.Alerts.IsEmpty ? "none" : string.Join(", ", incident.Alerts.Select(alert => alert.Name))
+                UiMessages.Alerts,
+                incident.Alerts.IsEmpty
+                    ? UiMessages.NoneAtAll
+                    : Message.Verbatim(string.Join(", ", incident.Alerts.Select(alert => alert.Name)))
             ),
         ];
+
+        static Message Count(long number, string noun) =>
+            Message.ForCount(number, noun, Pluralizer.Count(number, noun));
     }
 
     public static IEnumerable<TimelineEntry> ListTimeline(IncidentRecord incident) =>
@@ -68,16 +82,18 @@ internal static partial class IncidentMarkdown
         DurationText.FormatRough(incident.End - incident.Begin)
         + (incident.Ongoing || IsBeginUnknown(incident) || IsEndUnknown(incident) ? "+" : "");
 
-    public static string DescribeImpact(Impact impact) =>
-        impact switch
-        {
-            Impact.DataAtRisk => "data at risk",
-            Impact.AllClients => "all clients",
-            Impact.SomeClients => "some clients",
-            Impact.ClientsSoon => "clients at risk",
-            Impact.LessRedundancy => "degraded",
-            _ => "none",
-        };
+    public static Message DescribeImpact(Impact impact) =>
+        Message.ForState(
+            impact switch
+            {
+                Impact.DataAtRisk => "data at risk",
+                Impact.AllClients => "all clients",
+                Impact.SomeClients => "some clients",
+                Impact.ClientsSoon => "clients at risk",
+                Impact.LessRedundancy => "degraded",
+                _ => "none",
+            }
+        );
 
     private static bool IsBeginUnknown(IncidentRecord incident) =>
         incident.Unobserved.Any(gap => gap.From < incident.Begin);
@@ -85,39 +101,44 @@ internal static partial class IncidentMarkdown
     private static bool IsEndUnknown(IncidentRecord incident) =>
         incident.Unobserved.Any(gap => gap.To >= incident.End && gap.From - incident.End < Resolution);
 
-    private static string Describe(ImmutableArray<TimeRange> failures) =>
-        failures.IsEmpty
-            ? "not observed"
-            : string.Join(
-                "; ",
-                failures.Select(range =>
-                    $"{FormatTime(range.From)} to {FormatTime(range.To)} "
-                    + $"({DurationText.FormatRough(range.To - range.From)}"
-                    + (range.Estimated ? ", estimated)" : ")")
+    private static Message Describe(ImmutableArray<TimeRange> failures) =>
+        failures
+            .Select(range =>
+                UiMessages.FromTo(
+                    FormatTime(range.From),
+                    FormatTime(range.To),
+                    DurationText.FormatRough(range.To - range.From),
+                    range.Estimated ? UiMessages.IsEstimated : Message.Verbatim("")
                 )
-            );
+            )
+            .DefaultIfEmpty(UiMessages.NotObserved)
+            .Aggregate(UiMessages.Clauses);
 
     private static IEnumerable<TimelineEntry> ListEntries(IncidentRecord incident) =>
         [
             .. incident.Events,
-            .. incident.Alerts.Select(alert => new TimelineEntry(alert.At, $"Alert {alert.Name} fired")),
-            .. incident.WriteFailures.SelectMany(range => ListEnds(range, "writes")),
-            .. incident.ReadFailures.SelectMany(range => ListEnds(range, "reads")),
-            .. incident.Unobserved.Select(gap => new TimelineEntry(
-                gap.From,
-                gap.To == gap.From
-                    ? "Unknown from here on: the cluster left the configuration"
-                    : $"Unknown until {FormatTime(gap.To)}: the exporter was stopped or frozen, or its clock jumped"
-            )),
+            .. incident.Alerts.Select(alert => TimelineEntry.From(alert.At, UiMessages.AlertFired(alert.Name))),
+            .. incident.WriteFailures.SelectMany(range => ListEnds(range, UiMessages.OfClientWrites)),
+            .. incident.ReadFailures.SelectMany(range => ListEnds(range, UiMessages.OfClientReads)),
+            .. incident.Unobserved.Select(gap =>
+                TimelineEntry.From(
+                    gap.From,
+                    gap.To == gap.From ? UiMessages.ClusterLeft : UiMessages.UnknownUntil(FormatTime(gap.To))
+                )
+            ),
             .. incident.Ongoing || IsEndUnknown(incident)
                 ? []
-                : (TimelineEntry[])[new(incident.End, "End of this incident")],
+                : (TimelineEntry[])[TimelineEntry.From(incident.End, UiMessages.EndOfIncident)],
         ];
 
-    private static TimelineEntry[] ListEnds(TimeRange range, string requests)
+    private static TimelineEntry[] ListEnds(TimeRange range, Message requests)
     {
-        var what = range.Estimated ? $"{requests} (estimated)" : requests;
-        return [new(range.From, $"Start of failing client {what}"), new(range.To, $"Last failing client {what}")];
+        var what = range.Estimated ? UiMessages.Estimated(requests) : requests;
+        return
+        [
+            TimelineEntry.From(range.From, UiMessages.FailuresBegin(what)),
+            TimelineEntry.From(range.To, UiMessages.FailuresEnd(what)),
+        ];
     }
 
     /// <summary>Escapes Markdown syntax, because names and error messages from a cluster are untrusted.</summary>

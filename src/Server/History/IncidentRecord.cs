@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 
@@ -52,22 +53,28 @@ internal sealed record IncidentRecord(
             : null;
 
     /// <summary>Lists the subjects if there are several, because the title names only one.</summary>
-    public string DescribeSubjects() =>
-        Subjects.Length switch
-        {
-            < 2 => "",
-            <= MaxListedSubjects => $" ({string.Join(", ", Subjects)})",
-            _ => $" ({string.Join(", ", Subjects.Take(MaxListedSubjects))}, …)",
-        };
+    public Message DescribeSubjects() =>
+        Subjects.Length < 2
+            ? Message.Verbatim("")
+            : UiMessages.InBrackets(ListSubjects(MaxListedSubjects), Subjects.Length > MaxListedSubjects ? ", …" : "");
 
-    /// <summary>The translatable title. It is not stored, so after a restart only the English title is
-    /// available.</summary>
+    public Message ListSubjects(int max) => Subjects.Take(max).Select(Message.ForSubject).Aggregate(Messages.List);
+
+    /// <summary>The translatable title and fault. Null in the API, and in what 2.0.0 has stored.</summary>
+    public Message? TitleWords { get; init; }
+
+    public Message? FaultWords { get; init; }
+
     [JsonIgnore]
-    public Message Headline
-    {
-        get => field ?? Message.Verbatim(Title);
-        init;
-    }
+    public Message Headline => TitleWords ?? Message.Verbatim(Title);
+
+    public IncidentRecord WithoutWords() =>
+        this with
+        {
+            TitleWords = null,
+            FaultWords = null,
+            Events = [.. Events.Select(entry => entry with { Words = null })],
+        };
 }
 
 internal sealed record FiredAlert(string Name, DateTimeOffset At);

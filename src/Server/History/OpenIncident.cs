@@ -1,4 +1,6 @@
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 
@@ -76,7 +78,8 @@ internal sealed class OpenIncident(IncidentRecord record)
                 0
             )
             {
-                Headline = first.Headline,
+                TitleWords = first.Headline,
+                FaultWords = first.Fault ?? first.Headline,
                 Fault = $"{first.Fault ?? first.Headline}",
             }
         );
@@ -139,7 +142,7 @@ internal sealed class OpenIncident(IncidentRecord record)
                 Causes = [.. Record.Causes.Union([incident.Cause])],
                 Subjects = [.. Record.Subjects.Union(incident.Subjects).Take(MaxItems)],
             };
-            Add(now, incident.Title);
+            Add(now, incident.Headline);
         }
         if (!present.IsEmpty || !_present.IsEmpty)
         {
@@ -161,14 +164,18 @@ internal sealed class OpenIncident(IncidentRecord record)
             // Skip alert and client events: the incident record has separate lists for them.
             if (at >= Record.Begin - LeadTime && change.Kind is not (ClusterChange.Alert or ClusterChange.Clients))
             {
-                var subject =
-                    change.Kind == ClusterChange.Disk ? $"disk {change.Subject} "
-                    : change.Subject.Length > 0 ? $"{change.Subject}: "
-                    : "";
-                Add(at, $"{subject}{change.Text}");
+                Add(
+                    at,
+                    change.Kind == ClusterChange.Disk
+                        ? UiMessages.Followed(UiMessages.DiskId(change.Subject), change.Text)
+                        : change.Words
+                );
                 if (change is { Kind: ClusterChange.Disk, Bad: true } && FaultAreas.IsAboutDisks(Record.Cause))
                 {
-                    Record = Record with { Subjects = [.. Record.Subjects.Union([subject.TrimEnd()]).Take(MaxItems)] };
+                    Record = Record with
+                    {
+                        Subjects = [.. Record.Subjects.Union([$"disk {change.Subject}"]).Take(MaxItems)],
+                    };
                 }
             }
         }
@@ -183,7 +190,7 @@ internal sealed class OpenIncident(IncidentRecord record)
             .Max();
         if (_present is [var milder, ..])
         {
-            Add(end, $"Continues as \"{milder.Title}\"");
+            Add(end, UiMessages.ContinuesAs(milder.Headline));
         }
         return Record with { Ongoing = false, End = end };
     }
@@ -236,7 +243,8 @@ internal sealed class OpenIncident(IncidentRecord record)
             {
                 Cause = incident.Cause,
                 Title = incident.Title,
-                Headline = incident.Headline,
+                TitleWords = incident.Headline,
+                FaultWords = incident.Fault ?? incident.Headline,
                 Fault = $"{incident.Fault ?? incident.Headline}",
                 Impact = incident.Impact < Record.Impact ? incident.Impact : Record.Impact,
             };
@@ -266,9 +274,11 @@ internal sealed class OpenIncident(IncidentRecord record)
         };
     }
 
-    private void Add(DateTimeOffset at, string text)
+    private void Add(DateTimeOffset at, Message words)
     {
-        var events = Append(Record.Events, new(at, Incident.Shorten(text, MaxText)), MaxEvents);
+        var entry = TimelineEntry.From(at, words);
+        var text = Incident.Shorten(entry.Text, MaxText);
+        var events = Append(Record.Events, text == entry.Text ? entry : new(at, text), MaxEvents);
         Record = Record with { Events = events };
     }
 

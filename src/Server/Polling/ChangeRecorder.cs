@@ -1,5 +1,6 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;

@@ -15,40 +15,45 @@ using MarkdownTable = Markdig.Extensions.Tables.Table;
 
 namespace ClustermgrExporter.Web;
 
-/// <summary>Serves a file from docs/ as HTML. The runbooks have the anchors that alerts link to, and are also available
-/// in Chinese. ?cluster=NAME fills that cluster's name and addresses into the commands.</summary>
+/// <summary>Serves a file from docs/ as HTML. The runbooks have the anchors that alerts link to. They and the
+/// procedures are
+/// also available in Chinese. ?cluster=NAME fills that cluster's name and addresses into the commands.</summary>
 internal sealed partial class ManualEndpoint(string file, string telemetryPath, ClusterRegistry registry)
 {
     private readonly Lazy<string> _html = new(() => Render(EmbeddedFile.Read(file)));
 
-    private readonly Lazy<string> _chinese = new(() => Render(RunbookText.Read(isChinese: true)));
+    private readonly Lazy<string> _chinese = new(() =>
+        AddEnglishAnchors(Render(RunbookText.ReadChinese(file)), Render(EmbeddedFile.Read(file)))
+    );
 
     private bool HasCommands => file is WebPaths.RunbooksFile or WebPaths.OperationsFile;
 
     public Task ServeAsync(HttpContext context)
     {
         var query = context.Request.Query;
-        var isChinese = LanguageChoice.Negotiate(context) == Language.Chinese && file == WebPaths.RunbooksFile;
+        var isChinese = LanguageChoice.Negotiate(context) == Language.Chinese && HasCommands;
         var clusterName = query["cluster"].ToString();
-        var member = query["member"].ToString();
+        var kept = QueryString.Create(
+            query.Where(pair => pair.Key is "cluster" or "member" || RunbookSubject.Parameters.Contains(pair.Key))
+        );
         var html = (isChinese ? _chinese : _html).Value;
         var note =
             clusterName.Length == 0 || !HasCommands ? null
             : registry.Find(clusterName) is { } poller
-                ? Fill(poller.Publication.Status, poller.Cluster, member, ref html)
+                ? Fill(poller.Publication.Status, poller.Cluster, query, ref html)
             : Tag.Paragraph("quiet", UiMessages.ClusterNotConfigured(Quoted.From(clusterName)), ".");
         if (clusterName.Length > 0)
         {
-            var kept = QueryString.Create(query.Where(pair => pair.Key is "cluster" or "member"));
             html = DocumentLink().Replace(html, link => link.Value + WebUtility.HtmlEncode(kept.Value));
         }
         return new HtmlLayout(telemetryPath)
         {
             Title = GetTitle(file),
             Language = isChinese ? Language.Chinese : Language.English,
-            Main = Markup.Join([Links(isChinese, clusterName, member), note, Markup.FromHtml(html)]),
+            Main = Markup.Join([Links(isChinese, clusterName, kept), note, Markup.FromHtml(html)]),
             Class = file == WebPaths.RunbooksFile ? "runbooks entries" : "runbooks",
             Script = "runbooks.js",
+            Cluster = clusterName.Length > 0 ? clusterName : null,
         }.WriteAsync(context);
     }
 
@@ -56,19 +61,31 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         file switch
         {
             WebPaths.RunbooksFile => UiMessages.Runbooks,
-            WebPaths.OperationsFile => Message.Verbatim("Operations"),
+            WebPaths.OperationsFile => UiMessages.Operations,
             "alerting.md" => UiMessages.Alerting,
-            "alerting-reference.md" => Message.Verbatim("Alerting reference"),
-            "sidecars.md" => Message.Verbatim("Sidecars"),
-            "upgrading.md" => Message.Verbatim("Upgrading"),
-            "limits.md" => Message.Verbatim("Limits"),
-            _ => Message.Verbatim("Metrics reference"),
+            "alerting-reference.md" => UiMessages.AlertingReference,
+            "sidecars.md" => UiMessages.SidecarManual,
+            "upgrading.md" => UiMessages.Upgrading,
+            "limits.md" => UiMessages.Limits,
+            _ => UiMessages.MetricsReference,
         };
 
     /// <summary>Renders the links to the cluster's page, and to the other pages of the manual. The runbooks link to all
     /// their entries and to the other language instead.</summary>
-    private Markup Links(bool isChinese, string cluster, string member)
+    private Markup Links(bool isChinese, string cluster, QueryString kept)
     {
+        var (language, name, whole) = isChinese
+            ? ("en", "English", "全部条目")
+            : (Language.Chinese.Code, "中文", "All entries");
+        var other = Tag.Create(
+            "a",
+            [
+                ("class", "other"),
+                ("href", $"{file}{new QueryString($"?lang={language}").Add(kept)}"),
+                ("lang", language),
+            ],
+            name
+        );
         var query = $"cluster={Uri.EscapeDataString(cluster)}";
         var back =
             HasCommands && registry.Find(cluster) is not null
@@ -81,10 +98,15 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                 let url = cluster.Length > 0 ? $"{page}?{query}" : page
                 select Tag.Plain(
                     "li",
-                    Tag.Create("a", [("href", url), ("aria-current", page == file ? "page" : null)], GetTitle(page))
+                    Tag.Create(
+                        "a",
+                        [("href", url), ("aria-current", page == file ? "page" : null)],
+                        GetTitle(page),
+                        RunbookText.IsTranslated(page) ? null : UiMessages.InEnglish
+                    )
                 );
             return Markup.Join([
-                back is null ? null : Tag.Paragraph("up", back),
+                HasCommands ? Tag.Paragraph("up", back, other) : null,
                 Tag.Create(
                     "nav",
                     [("class", "manual"), ("aria-label", UiMessages.Manual)],
@@ -92,24 +114,21 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                 ),
             ]);
         }
-        var (language, name, whole) = isChinese
-            ? ("en", "English", "全部条目")
-            : (Language.Chinese.Code, "中文", "All entries");
-        var other = $"runbooks.md?lang={language}&{query}&member={Uri.EscapeDataString(member)}";
         return Tag.Paragraph(
             "up",
             back,
             Tag.Create("a", [("class", "whole"), ("href", "#entries")], whole),
             " ",
-            Tag.Create("a", [("class", "other"), ("href", other), ("lang", language)], name)
+            other
         );
     }
 
     /// <summary>Fills the cluster into the commands in the HTML. Returns its incidents and a note on what was filled
     /// in.</summary>
-    private static Markup Fill(ClusterStatus status, ClusterConfig cluster, string member, ref string html)
+    private static Markup Fill(ClusterStatus status, ClusterConfig cluster, IQueryCollection query, ref string html)
     {
-        var filler = new RunbookFiller(status.Analysis, cluster, member);
+        var subject = RunbookSubject.Parse(query, status.Analysis, out var origin);
+        var filler = new RunbookFiller(status.Analysis, cluster, query["member"].ToString(), subject);
         var members = string.Join(", ", cluster.Members.Select(configured => configured.Address));
         if (!filler.IsPlain)
         {
@@ -128,6 +147,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
                 : Tag.Paragraph("notice", UiMessages.AsOf(TimeText.At(status.Snapshot.WallClockAt)), " ", live),
             .. status.Incidents.Select(incident => IncidentView.RenderAlone(status, incident)),
             Tag.Paragraph("quiet", UiMessages.CommandsAreFor(cluster.Name, members), " ", ofLeader),
+            origin is null ? null : Tag.Paragraph("notice origin", origin),
         ]);
     }
 
@@ -173,6 +193,22 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         return $"<div id=\"entries\">{parts[0]}</div>\n"
             + string.Concat(parts.Skip(1).Select(entry => $"<section><h2 {entry}</section>\n"));
     }
+
+    /// <summary>Gives each translated heading the anchor of its English original too, which English texts link
+    /// to.</summary>
+    private static string AddEnglishAnchors(string translated, string english)
+    {
+        var ids = new Queue<string>(Heading().Matches(english).Select(heading => heading.Groups["id"].Value));
+        return Heading()
+            .Replace(translated, heading =>
+                ids.TryDequeue(out var id) && !translated.Contains($" id=\"{id}\"", StringComparison.Ordinal)
+                    ? $"{heading.Value}<span id=\"{id}\"></span>"
+                    : heading.Value
+            );
+    }
+
+    [GeneratedRegex("""<h[23] id="(?<id>[^"]+)">""")]
+    private static partial Regex Heading();
 
     private static bool IsServed(string url) => url.StartsWith('#') || WebPaths.Documents.Contains(url.Split('#')[0]);
 

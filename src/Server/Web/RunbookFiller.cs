@@ -10,7 +10,13 @@ namespace ClustermgrExporter.Web;
 
 /// <summary>Replaces the placeholders in runbook commands with a cluster's name, addresses and disks.</summary>
 /// <param name="member">The name of the member that the alert is about; "" if there is no such member.</param>
-internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterConfig cluster, string member)
+/// <param name="subject">What the incident that the reader came from is about; null without one.</param>
+internal sealed partial class RunbookFiller(
+    ClusterAnalysis analysis,
+    ClusterConfig cluster,
+    string member,
+    RunbookSubject? subject = null
+)
 {
     /// <summary>The flag with which runbook commands select a cluster.</summary>
     private const string Source = "--cluster=NAME";
@@ -30,28 +36,9 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     private readonly Dictionary<string, string?> _placeholders = new(StringComparer.Ordinal)
     {
         ["NAME"] = cluster.Name,
-        // The following placeholders are filled in only if there is exactly one candidate.
-        ["DISK"] = GetOnly(
-            analysis.Snapshot.Disks.Disks.Where(disk => disk.IsUnderWay).Select(disk => $"{disk.Disk.Id}")
-        ),
-        ["BLOBNODE"] =
-            GetOnly(
-                analysis
-                    .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
-                    .Select(host => RemovalImpact.NormalizeHost(host.Url))
-            )
-                is { } unavailable
-            && HostAndPort().IsMatch(unavailable)
-                ? ShellText.Quote(unavailable)
-                : null,
-        ["KEY"] = GetOnly(
-            TaskSwitches
-                .GetPresent(analysis.Snapshot)
-                .Where(entry =>
-                    TaskSwitches.GetState(entry.Key, entry.Reading) is not (SwitchState.Enabled or SwitchState.Unknown)
-                )
-                .Select(entry => entry.Key)
-        ),
+        ["DISK"] = subject?.Disk,
+        ["BLOBNODE"] = subject?.Blobnode is { } host ? ShellText.Quote(host) : null,
+        ["KEY"] = subject?.Task,
     };
 
     /// <summary>Whether the cluster name is safe to use unquoted in a shell and in PromQL.</summary>
@@ -78,9 +65,6 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
         : found.Groups["quote"].Success ? $"'{url}{found.Groups["path"]}"
         : ShellText.Quote($"{url}{found.Groups["path"]}");
 
-    private static string? GetOnly(IEnumerable<string> candidates) =>
-        candidates.Take(2).ToList() is [var only] ? only : null;
-
     /// <summary>Returns the URL of a member without a final slash; null if the name is no address.</summary>
     /// <param name="name">The member's configured name, or its address as reported by a follower.</param>
     private static string? FindUrl(string? name, ImmutableArray<MemberConfig> members)
@@ -103,15 +87,15 @@ internal sealed partial class RunbookFiller(ClusterAnalysis analysis, ClusterCon
     private static partial Regex PlainName();
 
     [GeneratedRegex(@"^(?:[A-Za-z0-9_][A-Za-z0-9._-]*|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}\z")]
-    private static partial Regex HostAndPort();
+    internal static partial Regex HostAndPort();
 
     [GeneratedRegex(@"(?<quote>')?http://(?<name>MEMBER|SILENT|LEADER|SCHEDULER)\b(?<path>[\w/]*)")]
     private static partial Regex UrlPlaceholder();
 
-    /// <summary>Matches the placeholders to fill in. DISK and KEY stay in commands that modify the cluster, so that the
-    /// operator chooses them deliberately.</summary>
+    /// <summary>Matches the placeholders to fill in. DISK, BLOBNODE and KEY match only in commands that read, so that
+    /// the operator chooses deliberately what to change.</summary>
     [GeneratedRegex(
-        """\b(?:NAME|(?<=--host=)BLOBNODE""" + """|(?<!":"?|broken |drop |on |off | disk_id=)(?:DISK|KEY))\b"""
+        @"\b(?:NAME|(?<=(?:\b(?:disk (?:show|list)|status) |/(?:list|info|get)\?)[^\n]*)(?:DISK|BLOBNODE|KEY))\b"
     )]
     private static partial Regex Placeholder();
 }

@@ -3,9 +3,21 @@ using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Web;
 
-internal static class RunbookText
+internal static partial class RunbookText
 {
     private const string Heading = "\n## ";
+
+    private static readonly Lazy<Dictionary<string, string>> Translated = new(() =>
+        GetEntries(EmbeddedFile.Read("runbooks.zh.md"))
+    );
+
+    public static bool IsTranslated(string file) => file is WebPaths.RunbooksFile or WebPaths.OperationsFile;
+
+    public static bool HasChineseEntry(string anchor) => Translated.Value.ContainsKey(anchor);
+
+    /// <summary>Returns a translated file for the web, with a note after each link to an English text.</summary>
+    public static string ReadChinese(string file) =>
+        file == WebPaths.RunbooksFile ? Read(isChinese: true) : MarkLinks(EmbeddedFile.Read("operations.zh.md"));
 
     public static string Read(bool isChinese)
     {
@@ -14,11 +26,8 @@ internal static class RunbookText
         {
             return english;
         }
-        // The Chinese file is in a subdirectory of docs/, so remove "../" from its links.
-        var chinese = EmbeddedFile
-            .Read("runbooks.zh.md")
-            .Replace("](../runbooks.md#", "](#", StringComparison.Ordinal)
-            .Replace("](../", "](", StringComparison.Ordinal);
+        var chinese = MarkLinks(EmbeddedFile.Read("runbooks.zh.md"))
+            .Replace("](runbooks.md#", "](#", StringComparison.Ordinal);
         var translated = GetEntries(chinese);
         return chinese[..chinese.IndexOf(Heading, StringComparison.Ordinal)].TrimEnd()
             + string.Concat(
@@ -36,4 +45,11 @@ internal static class RunbookText
                 entry => entry[..entry.IndexOf('\n', StringComparison.Ordinal)],
                 StringComparer.OrdinalIgnoreCase
             );
+
+    /// <summary>The Chinese files are in a subdirectory of docs/, and link to the English ones with "../".</summary>
+    private static string MarkLinks(string chinese) =>
+        EnglishLink().Replace(chinese, "]($1)（英文）").Replace("](../", "](", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"(?<!英文版)\]\(\.\./([^)]+)\)")]
+    private static partial Regex EnglishLink();
 }

@@ -67,6 +67,7 @@ internal sealed class StatusEndpoint(
             Title = DetailView.Title(status),
             Level = VerdictText.GetLevel(status),
             Links = LinkList.Render(registry.Links, peers, poller.Cluster.Name),
+            Cluster = poller.Cluster.Name,
             Main = Markup.Join([Notices(), details, Alerts()]),
             Refresh = new(status.Snapshot.WallClockAt, poller.Interval),
         };
@@ -104,6 +105,7 @@ internal sealed class StatusEndpoint(
         {
             Title = UiMessages.Report,
             Links = LinkList.Render(registry.Links, peers, selected?.Cluster.Name),
+            Cluster = selected?.Cluster.Name,
             Main = new ReportTemplate
             {
                 Report = periods.CreateReport(selected, DurationText.ParseUnbounded(since) ?? FleetReview.DefaultSpan),
@@ -118,8 +120,12 @@ internal sealed class StatusEndpoint(
         {
             Title = incident?.Headline ?? UiMessages.NoSuchIncident,
             Links = LinkList.Render(registry.Links, peers, incident?.Cluster),
+            Cluster = incident?.Cluster,
             Main = incident is null
-                ? Tag.Create("h1", [("tabindex", "-1")], UiMessages.NoSuchIncident)
+                ? Markup.Join([
+                    Tag.Create("h1", [("tabindex", "-1")], UiMessages.NoSuchIncident),
+                    Tag.Plain("p", UiMessages.WhyNoIncident),
+                ])
                 : new PostMortemTemplate { Incident = incident },
             Status = incident is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
             Refresh = new(null, registry.Interval),

@@ -77,7 +77,7 @@ internal sealed class SchedulerAnswers(SimulationState state)
 
     private SimulatedAnswer ListMetrics(SimulatedService service)
     {
-        var text = Format(BackgroundWork.Delete, "delete") + Format(BackgroundWork.Repair, BackgroundWork.Repair);
+        var text = "";
         if (service == Scheduler.Leader)
         {
             text += string.Concat(
@@ -92,6 +92,7 @@ internal sealed class SchedulerAnswers(SimulationState state)
                     state.Work.IsBusy ? state.Work.DeletionsPerSecond * DeletionDelaySeconds / 2 : 0
                 ) + FormatLag(BackgroundWork.Repair, 0);
         }
+        text += Format(BackgroundWork.Delete, "delete") + Format(BackgroundWork.Repair, BackgroundWork.Repair);
         return new(200, "text/plain", Encoding.UTF8.GetBytes(text));
 
         static string FormatLag(string topic, long each) =>

@@ -51,6 +51,26 @@ public sealed partial class RunbookTests
     }
 
     [Fact]
+    public void EveryProcedureHasAChineseTextWithTheSameCommands()
+    {
+        var (english, chinese) = (
+            Markdown.Sections(AlertFiles.Text(Operations)).ToList(),
+            Markdown.Sections(AlertFiles.Text("docs/zh/operations.md")).ToList()
+        );
+
+        Assert.Equal(english.Count, chinese.Count);
+        Assert.All(english.Zip(chinese), pair =>
+        {
+            Assert.Equal(Markdown.Blocks(pair.First.Lines), Markdown.Blocks(pair.Second.Lines));
+            Assert.Equal(Commands(pair.First.Lines).Order(), Commands(pair.Second.Lines).Order());
+            Assert.Equal(Count(pair.First.Lines, "cannot be undone"), Count(pair.Second.Lines, "无法撤销"));
+        });
+
+        static int Count(IEnumerable<string> lines, string words) =>
+            lines.Count(line => line.Contains(words, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void EveryPagingAlertHasAChineseRunbookWithTheSameCommands()
     {
         var english = Entries().ToDictionary(entry => entry.Title);

@@ -150,7 +150,7 @@ public sealed class ShownNumbersTests
     {
         using var run = new MeasuredRun("60 disk 1 broken; 200 disk 20 broken").PlayUntil(300);
 
-        Assert.Equal(" (disk 1, disk 20)", Assert.Single(run.Incidents).DescribeSubjects());
+        Assert.Equal(" (disk 1, disk 20)", $"{Assert.Single(run.Incidents).DescribeSubjects()}");
     }
 
     [Fact]

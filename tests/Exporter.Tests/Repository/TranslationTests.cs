@@ -11,7 +11,7 @@ public sealed partial class TranslationTests
         Assert.Equal(Commands(english), Commands(chinese));
         Assert.Equal(
             Links(english).Except(["README.zh-CN.md"]),
-            Links(chinese).Except(["README.md", "docs/zh/runbooks.md"])
+            Links(chinese).Except(["README.md", "docs/zh/runbooks.md", "docs/zh/operations.md"])
         );
     }
 

@@ -103,7 +103,8 @@ public sealed class DocumentPageTests
         );
 
         Assert.Equal("cluster=prod-z0 disk_id=DISK", filler.Fill("cluster=NAME disk_id=DISK"));
-        Assert.Equal("/disk/info?disk_id=5", filler.Fill("/disk/info?disk_id=DISK"));
+        Assert.Equal("disk show DISK", filler.Fill("disk show DISK"));
+        Assert.Equal("/disk/info?disk_id=DISK", filler.Fill("/disk/info?disk_id=DISK"));
     }
 
     /// <summary>Commands need the leader's address, not its configured name.</summary>

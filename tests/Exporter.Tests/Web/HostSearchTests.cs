@@ -19,7 +19,7 @@ public sealed class HostSearchTests
     {
         await using var site = await StartAsync("disk 5 broken");
 
-        var found = HostSearch.Find(site.Polled.Analysis.Storage, text);
+        var found = HostSearch.Find(site.Polled.Analysis.Storage, text).Hosts;
 
         Assert.Equal(
             expected,
@@ -41,7 +41,7 @@ public sealed class HostSearchTests
     {
         await using var site = await StartAsync(faults);
 
-        var (host, disks) = Assert.Single(HostSearch.Find(site.Polled.Analysis.Storage, "10.1.0.2"));
+        var (host, disks) = Assert.Single(HostSearch.Find(site.Polled.Analysis.Storage, "10.1.0.2").Hosts);
 
         Assert.Equal([4ul, 5, 6], disks.Select(disk => disk.Id).Order().ToArray());
         Assert.EndsWith(state, HostTable.State(host).Text, StringComparison.Ordinal);
@@ -58,11 +58,11 @@ public sealed class HostSearchTests
     {
         await using var site = await StartAsync($"disk 5 {state}");
 
-        var disk = Assert.Single(Assert.Single(HostSearch.Find(site.Polled.Analysis.Storage, "5")).Disks);
+        var disk = Assert.Single(Assert.Single(HostSearch.Find(site.Polled.Analysis.Storage, "5").Hosts).Disks);
 
         Assert.Equal(expected, disk.DecidePull().MayBePulled);
         Assert.Equal(
-            expected is null,
+            expected is null || state is "broken" or "dropping",
             (await site.TextAsync("/?find=5"))
                 .Split("id=\"find\"")[1]
                 .Split("</section>")[0]

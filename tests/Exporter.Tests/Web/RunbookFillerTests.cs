@@ -7,11 +7,15 @@ public sealed class RunbookFillerTests
     /// <summary>The only disk under repair is not necessarily the disk that the operator wants to drop.</summary>
     [Theory]
     [InlineData("disk show DISK --cluster=x", "disk show 7 --cluster=x")]
+    [InlineData("disk show --host=BLOBNODE", "disk show --host=h:8889")]
+    [InlineData("disk broken --host=BLOBNODE", "disk broken --host=BLOBNODE")]
+    [InlineData("task enable KEY", "task enable KEY")]
+    [InlineData("disk show DISK\ndisk drop DISK", "disk show 7\ndisk drop DISK")]
     [InlineData("""-d '{"disk_id":DISK}'""", """-d '{"disk_id":DISK}'""")]
     [InlineData("""-d '{"key":"KEY"}'""", """-d '{"key":"KEY"}'""")]
     public void DiskIdIsFilledIntoReadCommandsButNotIntoWriteCommands(string command, string expected)
     {
-        var disk = new DiskReading(7, "http://10.1.0.1:8889", "/d7", "z0", "r1", false);
+        var disk = new DiskReading(20, "http://10.1.0.1:8889", "/d7", "z0", "r1", false);
         var snapshot = Samples.Snapshot("prod") with
         {
             Disks = Samples.DisksRead(false, new DiskRecord(disk, DiskState.Repairing, Samples.Now)),
@@ -20,7 +24,8 @@ public sealed class RunbookFillerTests
         var filler = new RunbookFiller(
             ClusterAnalysis.FromSnapshot(snapshot),
             PollingFixture.Cluster("prod", "abc"),
-            ""
+            "",
+            new("7", "h:8889", "balance")
         );
 
         Assert.Equal(expected, filler.Fill(command));

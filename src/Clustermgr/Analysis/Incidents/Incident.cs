@@ -69,7 +69,7 @@ public sealed record Incident(
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
 
     /// <summary>Whether the title and impact were carried over from an earlier round of polls.</summary>
-    internal bool IsCarriedOver { get; init; }
+    public bool IsCarriedOver { get; internal init; }
 
     /// <summary>A second, simultaneous fault; null if none. The remediation has its steps, unless they must wait.
     /// </summary>

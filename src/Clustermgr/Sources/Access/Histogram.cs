@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace Clustermgr.Sources.Access;
 
 /// <summary>The durations of requests, in the buckets that CubeFS uses.</summary>

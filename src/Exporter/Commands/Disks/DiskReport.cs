@@ -42,12 +42,13 @@ internal sealed record DiskReport(
         var analysis = collector.State.Analysis;
         var snapshot = analysis.Snapshot;
         var progress = snapshot.Disks.Progress.GetValueOrDefault(id);
-        var (mayBePulled, reason) = PullDecision.Decide(listed.State, units, listed.Disk.Path);
+        var (mayBePulled, why) = PullDecision.Decide(listed.State, units, listed.Disk.Path);
+        var reason = $"{why}";
         if (newer is not null)
         {
             (mayBePulled, reason) = (false, $"replaced by disk {newer.Disk.Id}, which is there now: do not pull it");
         }
-        else if (reason == PullDecision.InUse && printProgress is not null)
+        else if (why.Key == nameof(Messages.DiskInUse) && printProgress is not null)
         {
             (mayBePulled, reason) = await EvaluateRemovalAsync();
         }

@@ -29,7 +29,8 @@ internal sealed class SchedulerDocument(ClusterAnalysis analysis)
         ProgressFacts.GetDisksInProgress(analysis.Storage).Select(disk => new DiskProgressDocument(analysis, disk));
 
     /// <summary>The messages that wait in each Kafka topic; null if unknown.</summary>
-    public Dictionary<string, long>? Backlog => Snapshot.Scheduler.Work?.Backlog.ToDictionary();
+    public IEnumerable<TopicDocument>? Backlog =>
+        Snapshot.Scheduler.Work?.Backlog.Select(topic => new TopicDocument(topic.Key, topic.Value));
 
     /// <summary>The speed of a repair that is under way, and the backlog; null if neither is known.</summary>
     public Message? DescribeWork()

@@ -47,3 +47,5 @@ internal sealed class DiskProgressDocument(ClusterAnalysis analysis, DiskProgres
 
     public string Outlook => $"{ProgressFacts.DescribeOutlook(analysis.Storage, disk)}";
 }
+
+internal sealed record TopicDocument(string Topic, long Messages);

@@ -113,6 +113,8 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
         }
         return alert.Condition is { } condition
             ? Analysis.Diagnosis.GetState(condition) == ConditionState.No
-            : alert.Page is { State: PageState.Recovering or PageState.Resolved };
+            : alert.Page is { State: PageState.Recovering or PageState.Resolved }
+                // A page that has just resolved fires until the rules have run again.
+                || (alert is { Page: null, PageKey: not null } && Snapshot.LinearizableReadUp is true);
     }
 }

@@ -32,13 +32,18 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
                 ? $"{found.Count} incidents begin with {Quoted.From(id)}; give more digits: "
                     + string.Join(", ", found.Take(5).Select(incident => incident.Id))
             : found.Count > 0 ? null
-            : id is not null ? $"there is no incident {Quoted.From(id)}; incidents are kept for 30 days"
+            : id is not null
+                ? $"there is no incident {Quoted.From(id)}; it is older than 30 days, or was lost in a restart"
             : cluster is not null && registry.Find(cluster) is null
                 ? registry.DescribeUnknown(cluster, $"{ApiEndpoints.Clusters} lists them all")
             : null;
         var recent = found.Where(incident => incident.Ongoing || time.GetUtcNow() - incident.End <= since);
         return missing is not null
             ? ApiDocument.WriteErrorAsync(context, StatusCodes.Status404NotFound, missing)
-            : ApiDocument.WriteAsync(context, new IncidentList([.. recent]), HistoryJson.Default.IncidentList);
+            : ApiDocument.WriteAsync(
+                context,
+                new IncidentList([.. recent.Select(incident => incident.WithoutWords())]),
+                HistoryJson.Default.IncidentList
+            );
     }
 }

@@ -3,6 +3,7 @@
 const PAUSE_MS = 200;
 /** Refreshes do not reorder the rows for this long after the pointer has moved over them. */
 const HOLD_MS = 5000;
+const ROWS = '.clusters tbody tr, .alerts > section, .alerts .findings > li';
 
 export class List {
   #main;
@@ -23,7 +24,7 @@ export class List {
       this.#typed();
     });
     main.addEventListener('pointermove', ({ target }) => {
-      if (target.closest('.clusters tbody')) this.#pointed = performance.now();
+      if (target.closest('.clusters tbody, .alerts section')) this.#pointed = performance.now();
     });
   }
 
@@ -59,13 +60,15 @@ export class List {
     this.#later = null;
   }
 
-  /** Sorts a fetched list into the displayed order while the pointer is over the rows, so that they do not jump. */
+  /** Sorts a fetched list into the displayed order while it is being read, so that its rows do not jump. */
   hold(fresh) {
-    const body = fresh.querySelector('.clusters tbody');
-    if (body === null || performance.now() - this.#pointed > HOLD_MS) return;
-    const places = new Map([...this.#main.querySelectorAll('.clusters tbody tr')].map((row, i) => [row.dataset.key, i]));
-    const place = row => places.get(row.dataset.key) ?? places.size;
-    body.append(...[...body.rows].sort((one, other) => place(one) - place(other)));
+    // A phone has no pointer, and would scroll after a cluster that moves down.
+    const isScrolled = scrollY > 0 && fresh.querySelector('.alerts') !== null;
+    if (!isScrolled && performance.now() - this.#pointed > HOLD_MS) return;
+    const nameOf = row => `${row.parentElement.closest('section')?.dataset.key} ${row.dataset.key}`;
+    const places = new Map([...this.#main.querySelectorAll(ROWS)].map((row, i) => [nameOf(row), i]));
+    const place = row => places.get(nameOf(row)) ?? places.size;
+    for (const row of [...fresh.querySelectorAll(ROWS)].sort((one, other) => place(one) - place(other))) row.parentElement.append(row);
   }
 
   /** Describes the list's row count and sort order for a screen reader. */

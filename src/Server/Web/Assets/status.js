@@ -4,6 +4,7 @@ import { Connection } from './connection.js';
 import { say, textOf, writeToClipboard } from './copy.js';
 import { Feed } from './feed.js';
 import { watchFindField } from './find.js';
+import { Folds } from './folds.js';
 import { List } from './list.js';
 import { keepingFocus, morph } from './morph.js';
 import { Press } from './press.js';
@@ -17,6 +18,7 @@ const announce = sentences => {
 const connection = new Connection(announce);
 const list = new List(main, () => go({ refines: true }));
 const press = new Press();
+const folds = new Folds(main);
 watchFindField(main, () => go({ refines: true }));
 
 let source = null; // The query string of the requested page.
@@ -51,7 +53,7 @@ function go({ back = false, refines: same = false } = {}) {
 
 function show({ main: fresh, nav, title, icon }, back) {
   tellTimes(fresh, feed.now);
-  const up = fresh.querySelector('.up a');
+  const up = fresh.querySelector('.detail .up a');
   if (up !== null) up.setAttribute('href', left.address);
   // Update in place if the same cluster or list is shown, even with a different plot range.
   const [one, other] = [clusterOf(main), clusterOf(fresh)];
@@ -59,6 +61,7 @@ function show({ main: fresh, nav, title, icon }, back) {
   if (one === other && (one !== null || refreshes || refines)) {
     const told = shown === null || !refreshes ? [] : changes(fresh);
     if (refreshes) list.hold(fresh);
+    folds.apply(fresh);
     keepingFocus(() => morph(main, fresh));
     if (!refreshes && one === null) announce(list.describe());
     else announce(told.length > 3 ? [`The verdict of ${told.length} clusters has changed.`] : told);
@@ -79,11 +82,18 @@ function entitle(page) {
 
 function enter(nodes, page, back) {
   main.replaceChildren(...nodes);
+  folds.apply(main);
   entitle(page);
   shown = source;
   const again = back && source === left.source;
   scrollTo(0, back ? history.state?.scroll ?? 0 : 0);
   (again && left.link?.isConnected ? left.link : main.querySelector('h1')).focus({ preventScroll: true });
+  if (!back) showSearch();
+}
+
+/** Brings the result into view if the URL has a search. */
+function showSearch() {
+  if (new URLSearchParams(location.search).get('find')) document.getElementById('find')?.scrollIntoView();
 }
 
 /** Returns a screen reader announcement for each cluster whose status has changed. */
@@ -138,5 +148,11 @@ document.addEventListener('keydown', event => {
   event.preventDefault();
   list.find();
 });
+
+// The browser restores the scroll position before the folds are open again.
+addEventListener('pagehide', () => history.replaceState({ scroll: scrollY }, ''));
+folds.apply(main);
+if (history.state?.scroll === undefined) showSearch();
+else scrollTo(0, history.state.scroll);
 
 go();

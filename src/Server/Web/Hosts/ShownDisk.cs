@@ -1,6 +1,7 @@
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Web.Hosts;
 
@@ -16,6 +17,12 @@ internal sealed record ShownDisk(DiskAnalysis Analysis, string Host, DiskRecord?
     public DiskState State => Record?.State ?? (Chunks!.Value.IsReadonly ? DiskState.Readonly : DiskState.Normal);
 
     public DiskMeasurement? Measured => Chunks is { } chunks ? Analysis.Health.Measure(Host, chunks) : null;
+
+    /// <summary>Whether its blobnode is down, or sends no heartbeats.</summary>
+    public bool IsOffline => Analysis.Services.Hosts.UnusableBlobnodes.Contains(Host);
+
+    public bool IsWritable =>
+        State == DiskState.Normal && !IsOffline && Measured?.Health is not (DiskHealth.Hung or DiskHealth.Failed);
 
     /// <summary>Whether a newer disk is at the same path; null if that is not known.</summary>
     private bool? IsReplaced =>
@@ -36,12 +43,12 @@ internal sealed record ShownDisk(DiskAnalysis Analysis, string Host, DiskRecord?
         };
 
     /// <summary>Decides as disk show does. The answer is null if the exporter lacks a fact for that.</summary>
-    public (bool? MayBePulled, string Reason) DecidePull()
+    public (bool? MayBePulled, Message Reason) DecidePull()
     {
         // No number of units lets a normal disk be pulled, so its used chunks can stand in for them.
         var units =
             State == DiskState.Normal ? Chunks?.Used : Analysis.Snapshot.Disks.Progress.GetValueOrDefault(Id)?.Left;
         var (mayBePulled, reason) = PullDecision.Decide(State, units, Path);
-        return (mayBePulled & !IsReplaced, reason);
+        return IsReplaced is true ? (false, UiMessages.DiskWasReplaced) : (mayBePulled & !IsReplaced, reason);
     }
 }

@@ -15,9 +15,13 @@ internal static class AlertItems
 
     public static Message GetSeverity(Alert alert) =>
         alert.SeverityLabel.Length > 0 && alert.SeverityLabel != LabelNames.ToLabel(alert.Severity)
-            ? Message.Verbatim(alert.SeverityLabel)
+            ? Message.ForState(alert.SeverityLabel)
         : alert.IsPage ? UiMessages.Page
         : UiMessages.Ticket;
+
+    /// <summary>Tells the readers of other languages that an alert's runbook is in English.</summary>
+    public static Message? NoteLanguage(Alert alert) =>
+        RunbookText.HasChineseEntry(alert.Anchor) ? null : UiMessages.InEnglish;
 
     public static Markup RenderSince(Alert alert, Markup time) =>
         HtmlText.Quiet(alert.FiresAt is null ? UiMessages.FiringFor(time) : UiMessages.PendingFor(time));
@@ -56,11 +60,12 @@ internal static class AlertItems
     public static Markup? RenderCommand(string command) =>
         command.Length == 0 ? null : Markup.Join([" ", Tag.Span("next", Tag.Plain("code", command), " ", CopyButton)]);
 
-    /// <summary>Builds the runbook link. The runbook page fills the cluster and the member into its commands.</summary>
-    public static string Runbook(ClusterSnapshot snapshot, Alert alert)
+    /// <summary>Links to the first alert's runbook, whose page fills the alerts' subject into its commands.</summary>
+    public static string Runbook(ClusterSnapshot snapshot, params ImmutableArray<Alert> alerts)
     {
+        var alert = alerts[0];
         var member = alert.Member.Length > 0 ? $"&member={Uri.EscapeDataString(alert.Member)}" : "";
         var cluster = Uri.EscapeDataString(snapshot.Cluster);
-        return $"runbooks?cluster={cluster}{member}#{alert.Anchor}";
+        return $"runbooks?cluster={cluster}{member}{RunbookSubject.From(alerts).Query}#{alert.Anchor}";
     }
 }

@@ -2,6 +2,7 @@ using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Disks;
+using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Reports;
@@ -46,7 +47,9 @@ internal static class HostTable
             .AddNumber(UiMessages.ChunksUsed, host => UsedShare(host.Space?.Used, host.Space?.Free))
             .AddNumber(UiMessages.Used, host => ReportCell.Count(host.Space?.Used))
             .AddNumber(UiMessages.Free, host => ReportCell.Count(host.Space?.Free))
-            .AddNumber(UiMessages.WritableDisks, host => ReportCell.Count(host.Space?.Disks))
+            .AddNumber(UiMessages.WritableDisks, host =>
+                ReportCell.Count<int>(host.Space is null ? null : host.Disks.Count(disk => disk.IsWritable))
+            )
             .Build("hosts");
         var list = Table.Render(caption, table);
         return Tag.Keyed("list", list, RenderUnverified(analysis.Services), Tag.Paragraph("none", updated));
@@ -81,21 +84,41 @@ internal static class HostTable
     private static ReportCell State(ShownDisk disk) =>
         disk.Record is { } record
             ? ReportCell.From(disk.Analysis.Snapshot.Disks.Describe(record), isOdd: record.State == DiskState.Broken)
-            : ReportCell.State(disk.State == DiskState.Readonly ? "read-only" : "normal");
+        : disk.IsOffline ? ReportCell.State("offline", isOdd: true)
+        : ReportCell.State(disk.State == DiskState.Readonly ? "read-only" : "normal");
 
     private static ReportCell DescribePull(ShownDisk disk) =>
         disk.DecidePull() switch
         {
-            (true, var reason) => new("yes")
+            (true, var reason) => new("yes") { Html = Markup.Join([Messages.Yes, Tag.Plain("small", reason)]) },
+            (false, var reason) => new("no")
             {
-                Html = Markup.Join([Messages.Yes, Tag.Create("small", [("lang", "en")], reason)]),
+                Html = Markup.Join([Messages.No, Tag.Plain("small", reason, " ", DescribeNextStep(disk))]),
             },
-            (false, _) => ReportCell.From(Messages.No),
             _ => new("unknown")
             {
                 Html = AlertItems.RenderCommand(CommandText.Create($"disk show {disk.Id}", disk.Analysis.Snapshot)),
             },
         };
+
+    private static Markup? DescribeNextStep(ShownDisk disk)
+    {
+        var snapshot = disk.Analysis.Snapshot;
+        var procedures = $"{WebPaths.OperationsFile}?cluster={Uri.EscapeDataString(snapshot.Cluster)}&disk={disk.Id}";
+        return disk switch
+        {
+            { Record.IsUnderWay: true } => AlertItems.RenderCommand(
+                CommandText.Create($"disk show {disk.Id} --watch", snapshot)
+            ),
+            { Record: not null } => AlertItems.RenderCommand(CommandText.Create($"disk show {disk.Id}", snapshot)),
+            { IsOffline: true } => UiMessages.StartItsHost,
+            { Measured.Health: DiskHealth.Hung or DiskHealth.Failed } => Tag.Link(
+                $"{procedures}#replacing-a-disk",
+                UiMessages.MarkItBrokenFirst
+            ),
+            _ => Tag.Link($"{procedures}#removing-a-healthy-disk", UiMessages.DropItFirst),
+        };
+    }
 
     /// <summary>Renders the number of blobnodes that no probe could verify, excluding those not yet probed.</summary>
     private static Markup? RenderUnverified(HostAnalysis analysis) =>

@@ -27,6 +27,9 @@ internal sealed class HtmlLayout(string telemetryPath)
     /// <summary>The status that the favicon shows; null for the neutral icon.</summary>
     public StatusLevel? Level { get; init; }
 
+    /// <summary>The cluster that the links of the header keep; null for none.</summary>
+    public string? Cluster { get; init; }
+
     public Markup? Links { get; init; }
 
     public string Script { get; init; } = "status.js";

@@ -9,10 +9,10 @@ namespace ClustermgrExporter.Web.Html;
 
 internal static class IncidentView
 {
-    public static Markup RenderLink(IncidentRecord incident)
+    public static Markup RenderLink(IncidentRecord incident, Message? text = null)
     {
         var url = $"?incident={incident.Id}&cluster={Uri.EscapeDataString(incident.Cluster)}";
-        return Tag.Link(url, incident.Headline);
+        return Tag.Link(url, text ?? incident.Headline);
     }
 
     /// <summary>The title states the worst impact, which may have lasted for only a part of the incident.</summary>

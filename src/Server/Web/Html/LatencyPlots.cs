@@ -1,4 +1,5 @@
 using Clustermgr.Formatting;
+using Clustermgr.Sources.Access;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 

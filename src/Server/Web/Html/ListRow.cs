@@ -55,8 +55,10 @@ internal static class ListRow
             status.Snapshot.Cluster,
             .. GetLabels(status.Snapshot),
             status.VerdictText,
+            Language.Chinese.Format(status.Incidents is [var worst, ..] ? worst.Headline : status.VerdictMessage),
             GetLeaderName(status.Analysis.Raft.DescribeLeader()) ?? "",
-            .. GetOtherIncidents(status).Select(incident => incident.Title),
+            .. GetOtherIncidents(status)
+                .SelectMany(incident => (string[])[incident.Title, Language.Chinese.Format(incident.Headline)]),
         ];
 
     /// <summary>Returns the searchable text that the cluster's row does not display: its members and alerts.</summary>
@@ -64,6 +66,7 @@ internal static class ListRow
         status
             .Snapshot.Members.Select(member => member.Name)
             .Concat(Texts(status.Alerts))
+            .Append(Language.Chinese.Format(ListView.Describe(VerdictText.GetLevel(status))))
             .Except(GetVisibleText(status));
 
     public static Markup Render(ClusterStatus status, ImmutableArray<string> words) =>
@@ -125,7 +128,17 @@ internal static class ListRow
         [.. status.Incidents.Skip(1).Take(MaxIncidents)];
 
     private static IEnumerable<string> Texts(IEnumerable<Alert> alerts) =>
-        alerts.SelectMany(alert => (string[])[alert.Name, alert.Subject]).Distinct();
+        alerts
+            .SelectMany(alert =>
+                (string[])
+                    [
+                        alert.Name,
+                        alert.Subject,
+                        alert.SeverityLabel,
+                        Language.Chinese.Format(AlertItems.GetSeverity(alert)),
+                    ]
+            )
+            .Distinct();
 
     private static double? WritableShare(ClusterAnalysis analysis) =>
         DiskFacts.GetCapacity(analysis.Storage) is { } capacity and > 0

@@ -23,6 +23,7 @@ internal sealed record PlotRange(string Key, Message Words, TimeSpan Span)
     public ImmutableArray<Sample> Filter(ImmutableArray<Sample> samples, DateTimeOffset now) =>
         samples.RemoveAll(sample => now - sample.At > Span);
 
-    public string GetUrl(string cluster) =>
-        $"?cluster={Uri.EscapeDataString(cluster)}{(this == All[^1] ? "" : $"&range={Key}")}";
+    public string GetUrl(string cluster, string find) =>
+        $"?cluster={Uri.EscapeDataString(cluster)}{(this == All[^1] ? "" : $"&range={Key}")}"
+        + (find.Length == 0 ? "" : $"&find={Uri.EscapeDataString(find)}");
 }

@@ -4,6 +4,7 @@ using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Documents;
@@ -128,7 +129,11 @@ internal static class SummaryTiles
         var share =
             space is { Total: 0 } ? UiMessages.NoDiskYet
             : DiskFacts.GetCapacity(analysis.Storage) is { } capacity && space?.Writable is { } writable
-                ? UiMessages.WritableShare(HtmlText.Percent(writable, capacity), ByteSizeText.Format(capacity))
+                ? UiMessages.WritableShare(
+                    HtmlText.Percent(writable, capacity),
+                    ByteSizeText.Format(capacity),
+                    HtmlText.Percent(space.Used ?? 0, space.Total ?? 0)
+                )
             : Message.Verbatim("");
         TimeSpan? left = forecast is { Seconds: var seconds }
             ? TimeSpan.FromSeconds(Math.Min(seconds, MaxTimeLeft.TotalSeconds))

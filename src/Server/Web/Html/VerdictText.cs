@@ -1,3 +1,6 @@
+using Clustermgr.Analysis.Clients;
+using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
@@ -21,7 +24,18 @@ internal static class VerdictText
     public static Markup Render(ClusterStatus status)
     {
         var level = GetLevel(status);
-        var words = status.Incidents is [var worst, ..] ? worst.Headline : status.VerdictMessage;
+        var words = status.Incidents is [var worst, ..] ? GetHeadline(status, worst) : status.VerdictMessage;
         return Tag.Span($"verdict {GetCssClass(level)}", StateIcon.GetIcon(level), Tag.Plain("span", words));
     }
+
+    /// <summary>A title is kept for a while after its fault has eased, so that it does not flap.</summary>
+    public static Message GetHeadline(ClusterStatus status, Incident incident) =>
+        incident.IsCarriedOver
+        || (
+            incident.FailsClients
+            && incident.Impact is Impact.AllClients or Impact.SomeClients
+            && status.Analysis.Clients.Shown is ({ Answer: ClientCan.Yes }, null or { Answer: ClientCan.Yes })
+        )
+            ? UiMessages.MomentsAgo(incident.Headline)
+            : incident.Headline;
 }

@@ -117,7 +117,6 @@ internal static class ReviewText
     private static Message Describe(CauseReview cause) =>
         UiMessages.IncidentsOfCause(
             cause.Incidents,
-            cause.Cause,
             cause.Worst.Headline,
             (cause.MeasuredMinutes, cause.EstimatedMinutes) switch
             {
@@ -138,7 +137,7 @@ internal static class ReviewText
             [
                 .. period
                     .Events.Take(MaxChanges)
-                    .Select(entry => UiMessages.AtTime(Format(entry.At), entry.Change.Words)),
+                    .Select(entry => UiMessages.Followed(Format(entry.At), entry.Change.Words)),
                 .. period.Events.Count > MaxChanges
                     ? (Message[])[UiMessages.MoreChanges(period.Events.Count - MaxChanges)]
                     : [],
