@@ -27,6 +27,11 @@ public sealed partial record Message(string Key, string English, object?[] Argum
             [english, ForSubject(subject)]
         );
 
+    /// <summary>The error text that follows the outcome of a request. Other languages explain those outcomes whose text
+    /// is a sentence of ours.</summary>
+    public static Message ForDetail(string outcome, string detail) =>
+        detail.Length == 0 ? Verbatim("") : new($"detail.{outcome}", ": {0}", [detail]);
+
     /// <summary>The subject of an alert, such as "disk 5" or "proxies of z1". Other languages look up its first
     /// words.</summary>
     public static Message ForSubject(string subject) =>

@@ -611,7 +611,7 @@ internal static class UiMessages
 
     public static Message IdcHasFree(string idc, double percent) => Of($"{idc}, {percent}%");
 
-    public static Message Failure(Message outcome, string detail) => Of($"{outcome}: {detail}");
+    public static Message Failure(Message outcome, Message detail) => Of($"{outcome}{detail}");
 
     public static Message CameFrom(Message subject) =>
         Of($"You came from an incident about {subject}. Only commands that read have it filled in.");

@@ -64,7 +64,8 @@ internal static class ClusterChanges
             return null;
         }
         var lasted = old.Since is { } since ? DurationText.FormatRough(at - since) : null;
-        var why = UiMessages.Failure(Message.ForState(LabelNames.ToLabel(now.Outcome.Value)), now.Detail);
+        var outcome = LabelNames.ToLabel(now.Outcome.Value);
+        var why = UiMessages.Failure(Message.ForState(outcome), Message.ForDetail(outcome, now.Detail));
         var text = (now.Up, lasted) switch
         {
             (true, null) => UiMessages.MemberUp(now.NodeId),

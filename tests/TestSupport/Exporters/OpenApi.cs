@@ -107,7 +107,7 @@ internal sealed class OpenApi
     {
         var properties = Keys(At(schema, "properties")).ToList();
         // Stored incidents are served as they are, so they lack what was not measured.
-        var required = properties.Except(["failedRequests", "fault"]).ToList();
+        var required = properties.Except(["failedRequests", "fault", "estimated"]).ToList();
         if (!required.Order().SequenceEqual(Texts(At(schema, "required")).Order()))
         {
             wrong.Add($"{where}: {owner} does not require exactly its properties");

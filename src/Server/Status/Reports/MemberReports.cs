@@ -116,7 +116,7 @@ internal static class MemberReports
         {
             return ReportCell.State(word);
         }
-        var detail = member.Detail.Length > 0 ? $": {member.Detail}" : "";
+        var detail = Message.ForDetail(word, member.Detail);
         var since = snapshot.ToWallClock(member.Since) is { } time ? Markup.Join([", ", TimeText.For(time)]) : null;
         return new(word) { Html = Markup.Join([HtmlText.Highlight(Message.ForState(word)), detail, since]) };
     }

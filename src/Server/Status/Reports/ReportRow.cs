@@ -6,7 +6,6 @@ namespace ClustermgrExporter.Status.Reports;
 internal sealed record ReportRow(string Key, ImmutableArray<ReportCell> Cells)
 {
     /// <summary>Whether status prints the row only with --verbose.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDetail { get; init; }
 
     [JsonIgnore]
