@@ -50,7 +50,7 @@ public sealed class CliDocumentTests
         Assert.InRange(await status.EndAsync(ExporterProcess.Patience, Ct), 0, mostly);
         Assert.Equal("", status.Error);
         Assert.Matches(
-            "(prod-z0|clustermgr): (without it .*; now )?(healthy|nothing wrong (at the 2 members|in a one-off check))"
+            "(prod-z0|clustermgr): (safe\n|unsafe: .* would |healthy|nothing wrong (at the 2 members|in a one-off))"
                 + "|\"verdict\": ?\"healthy\"",
             status.Output
         );

@@ -48,7 +48,7 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await page.Locator(".incident .steps a").First.ClickAsync();
 
         await Expect(page.Locator("h2:target")).ToHaveTextAsync("ClustermgrDiskBroken");
-        await Expect(page.Locator(".notice")).ToContainTextAsync("As of ");
+        await Expect(page.Locator(".notice:not(.origin)")).ToContainTextAsync("As of ");
         await Expect(page.Locator("main a[href^='operations.md']:not([href*='?cluster=prod'])")).ToHaveCountAsync(0);
         Assert.NotEqual(0, await page.Locator("main a[href^='operations.md?cluster=prod#']").CountAsync());
         Assert.Equal(
@@ -112,12 +112,12 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         var page = opened.Page;
 
         await page.Locator(".incident .steps a").First.ClickAsync();
-        await Expect(page.Locator("section:has(#clustermgrdiskbroken) pre").First).ToContainTextAsync("disk show DISK");
+        await Expect(page.Locator("section:has(#clustermgrdiskbroken)")).ToContainTextAsync("disk show DISK");
         await page.GoBackAsync();
         await page.Locator(".incident summary").First.ClickAsync();
         await page.Locator("a.runbook[href*='disk=5&']").ClickAsync();
         await Expect(page.Locator(".origin")).ToContainTextAsync("about disk 5, ");
-        await page.Locator("section:has(#clustermgrdiskbroken) .copy").First.ClickAsync();
+        await page.Locator("section:has(#clustermgrdiskbroken) .block:has-text('disk show') .copy").First.ClickAsync();
 
         var words = (await page.EvaluateAsync<string>("() => navigator.clipboard.readText()")).Split(
             (char[]?)null,
@@ -140,7 +140,7 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await using var opened = await OpenAsync(watched);
         var page = opened.Page;
 
-        await opened.GoAsync("?cluster=prod&find=10.1.0.1:/DATA/DISK1/");
+        await opened.GoAsync("?cluster=prod&find=/DATA/DISK1/+%232");
 
         await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(1);
         await Expect(page.Locator(".find tbody tr")).ToBeInViewportAsync();

@@ -40,7 +40,9 @@ internal static partial class IncidentMarkdown
         [
             (
                 UiMessages.Cause,
-                incident.Subjects.IsEmpty ? fault : UiMessages.WithSubjects(fault, incident.ListSubjects(int.MaxValue))
+                incident.Subjects.Length < 2
+                    ? fault
+                    : UiMessages.WithSubjects(fault, incident.ListSubjects(int.MaxValue))
             ),
             (UiMessages.WorstImpact, DescribeImpact(incident.Impact)),
             (UiMessages.Start, IsBeginUnknown(incident) ? UiMessages.OrEarlier(begin) : Message.Verbatim(begin)),

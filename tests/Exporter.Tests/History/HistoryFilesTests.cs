@@ -189,7 +189,7 @@ public sealed class HistoryFilesTests : IDisposable
         Assert.Equal(200, _archive.Finished.Length);
         for (var i = 0; i < 1000; i++)
         {
-            _archive.Add(flap with { Cluster = $"{i}", Title = new('x', 15_000) });
+            _archive.Add(flap with { Cluster = $"{i}", Title = new('x', 45_000) });
         }
 
         Assert.InRange(_archive.Finished.Length, 450, 560);

@@ -237,7 +237,7 @@ internal static class Incidents
             "repair-progress" => "!DiskBroken",
             "repair-stalled" => "!DiskBroken",
             "service-offline" => "!SomeClientsFail SchedulerLeaderDown ServiceOffline",
-            "space-running-out" => "!OutOfSpace",
+            "space-running-out" => "!AllClientsFail !OutOfSpace NoSpareHost",
             "switch-ineffective" => "TaskSwitchIneffective",
             "volume-at-risk" => "!DataAtRisk !DiskBroken VolumeOneLossLeft",
             _ => "",

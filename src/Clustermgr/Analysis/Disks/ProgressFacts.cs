@@ -84,10 +84,12 @@ public static class ProgressFacts
             .GetRepairTargets(analysis, disk.Task)
             .FirstOrDefault(found => found.Disk.Id == disk.Disk);
         var idc = analysis.Snapshot.Disks.Disks.FirstOrDefault(record => record.Disk.Id == disk.Disk)?.Disk.Idc;
-        return
-            !disk.IsDone
-            && idc is not null
-            && (target is { Disk: not null, Hosts: 0 } || analysis.FindReserve(idc)?.Usable == 0)
+        // Without a spare host, some volumes may still find a target.
+        var lacksHost =
+            target is { Disk: not null, Hosts: 0 }
+            && analysis.Snapshot.At - disk.AdvancedAt >= TimeSpan.FromMinutes(2)
+            && FindDiskBefore(analysis, disk) is null;
+        return !disk.IsDone && idc is not null && (lacksHost || analysis.FindReserve(idc)?.Usable == 0)
             ? Messages.NoTargetIn(idc)
             : null;
     }

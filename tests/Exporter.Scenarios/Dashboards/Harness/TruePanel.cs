@@ -130,6 +130,17 @@ internal sealed record TruePanel(string[] Queries, string[] By, Func<TrueCluster
             new(["cluster/Waiting jobs/A"], ["task"], cluster =>
                 [new("disk_repair", cluster.Repairs.Values.Sum(repair => repair.Left)), new("disk_drop", 0)]
             ),
+            // A job moves 12 MiB. The counter is read once a minute, so a short range may see two minutes at once.
+            new(["cluster/Speed of tasks/A"], ["task"], cluster =>
+                [
+                    new("disk_repair", 0, 2 * (12 << 20) / GetJobSeconds(cluster), CanBeKnown: false),
+                    new("disk_drop", 0, 0, CanBeKnown: false),
+                ]
+            ),
+            // No incident has deletions, or shards to repair.
+            new(["cluster/Backlog in Kafka/A"], ["topic"], _ =>
+                [new("blob_delete", 0, 0, CanBeKnown: false), new("shard_repair", 0, 0, CanBeKnown: false)]
+            ),
             Tile(cluster => cluster.Repairs.Count, "cluster/Disks that wait/A"),
             Tile(cluster => cluster.Disks.Count(disk => disk.Dropping), "cluster/Disks that wait/B"),
             new(["cluster/Time since the last progress/A"], [], cluster =>

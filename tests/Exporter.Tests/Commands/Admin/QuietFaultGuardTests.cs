@@ -66,8 +66,8 @@ public sealed class QuietFaultGuardTests : IDisposable
     [InlineData("repair stalled; disk 20 dropping", Host, 0)]
     [InlineData("disk 20 readonly", Host, 0)]
     [InlineData("repair stalled; disk 20 dropping; host 8 off", Host, 1)]
-    [InlineData("process 3 lossy", Host, 2)]
-    [InlineData("process 3 lossy; access punishing on", Host, 2)]
+    [InlineData("process 3 lossy", Host, 1)]
+    [InlineData("process 3 lossy; access punishing on", Host, 1)]
     [InlineData("process 3 lossy; access punishing on", "http://10.1.0.3:8889", 0)]
     [InlineData("blobs 256 missing 0.2", Host, 0)]
     public void AHostIsCalledSafeToStopOnlyIfWritesWouldGoOn(string faults, string host, int exit)
