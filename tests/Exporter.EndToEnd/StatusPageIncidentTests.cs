@@ -50,7 +50,7 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await Expect(page.Locator("h2:target")).ToHaveTextAsync("ClustermgrDiskBroken");
         await Expect(page.Locator(".notice:not(.origin)")).ToContainTextAsync("As of ");
         await Expect(page.Locator("main a[href^='operations.md']:not([href*='?cluster=prod'])")).ToHaveCountAsync(0);
-        Assert.NotEqual(0, await page.Locator("main a[href^='operations.md?cluster=prod#']").CountAsync());
+        Assert.NotEqual(0, await page.Locator("main a[href^='operations.md?cluster=prod&disk=5']").CountAsync());
         Assert.Equal(
             0,
             await page.EvaluateAsync<int>(

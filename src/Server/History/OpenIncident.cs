@@ -170,7 +170,11 @@ internal sealed class OpenIncident(IncidentRecord record)
                         ? UiMessages.Followed(UiMessages.DiskId(change.Subject), change.Text)
                         : change.Words
                 );
-                if (change is { Kind: ClusterChange.Disk, Bad: true } && FaultAreas.IsAboutDisks(Record.Cause))
+                if (
+                    change is { Kind: ClusterChange.Disk, Bad: true }
+                    && FaultAreas.IsAboutDisks(Record.Cause)
+                    && (change.Part.Length == 0 || Culprits.Contains(change.Subject))
+                )
                 {
                     Record = Record with
                     {

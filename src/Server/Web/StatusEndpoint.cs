@@ -104,6 +104,7 @@ internal sealed class StatusEndpoint(
         new(telemetryPath)
         {
             Title = UiMessages.Report,
+            Refresh = new(null, TimeSpan.FromMinutes(1)),
             Links = LinkList.Render(registry.Links, peers, selected?.Cluster.Name),
             Cluster = selected?.Cluster.Name,
             Main = new ReportTemplate

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using ClustermgrExporter.Formatting;
@@ -22,6 +23,11 @@ internal static class AlertItems
     /// <summary>Tells the readers of other languages that an alert's runbook is in English.</summary>
     public static Message? NoteLanguage(Alert alert) =>
         RunbookText.HasChineseEntry(alert.Anchor) ? null : UiMessages.InEnglish;
+
+    /// <summary>Sorts pages first, and then causes before their consequences, as the catalog of conditions
+    /// does.</summary>
+    public static int GetRank(Alert alert) =>
+        alert.IsPage ? -1 : ConditionKind.All.TakeWhile(kind => kind != alert.Kind).Count();
 
     public static Markup RenderSince(Alert alert, Markup time) =>
         HtmlText.Quiet(alert.FiresAt is null ? UiMessages.FiringFor(time) : UiMessages.PendingFor(time));

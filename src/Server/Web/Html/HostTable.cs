@@ -93,7 +93,7 @@ internal static class HostTable
             (true, var reason) => new("yes") { Html = Markup.Join([Messages.Yes, Tag.Plain("small", reason)]) },
             (false, var reason) => new("no")
             {
-                Html = Markup.Join([Messages.No, Tag.Plain("small", reason, " ", DescribeNextStep(disk))]),
+                Html = Markup.Join([Messages.No, Tag.Plain("small", reason, " – ", DescribeNextStep(disk))]),
             },
             _ => new("unknown")
             {
