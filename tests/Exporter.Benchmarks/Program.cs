@@ -26,7 +26,21 @@ var quick = args.Contains("--quick");
 var verbs = args.Where(arg => arg is not ("--quick" or "--beside" or "--record")).ToList();
 if (verbs is ["all"] or [])
 {
-    verbs = ["request", "parse", "render", "scrape", "serve", "concurrent", "start", "scan", "find", "poll", "linear"];
+    verbs =
+    [
+        "request",
+        "parse",
+        "render",
+        "scrape",
+        "serve",
+        "concurrent",
+        "start",
+        "scan",
+        "find",
+        "report",
+        "poll",
+        "linear",
+    ];
 }
 using var interrupted = new CancellationTokenSource();
 Console.CancelKeyPress += (_, press) =>
@@ -59,6 +73,7 @@ foreach (var verb in verbs)
         "concurrent" => await ConcurrentScrapeBenchmark.RunAsync(quick, ct),
         "scan" => await ScanBenchmark.RunAsync(quick, ct),
         "find" => await FindBenchmark.RunAsync(ct),
+        "report" => ReportBenchmark.Run(),
         "start" => await StartBenchmark.RunAsync(quick, ct),
         "site" => await SiteBenchmark.RunAsync(ct),
         "scale" => await ScaleBenchmark.RunAsync(quick, ct),
@@ -101,7 +116,7 @@ static bool Refuse(string verb)
 {
     Console.Error.WriteLine(
         $"no such benchmark: {verb}; there are request, parse, render, scrape, serve, concurrent, poll, linear, "
-            + "scan, find, scale, versus, check, fleet and all"
+            + "scan, find, report, scale, versus, check, fleet and all"
     );
     return false;
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the exporter's benchmarks. docs/performance.md explains the results.
-#   run.sh [request|parse|render|scrape|serve|concurrent|poll|linear|start|scan|find|all] [--quick] [--beside]
+#   run.sh [request|parse|render|scrape|serve|concurrent|poll|linear|start|scan|find|report|all] [--quick] [--beside]
 #   run.sh scale [--quick]
 #   run.sh check [--quick] [--record]
 #   run.sh site
@@ -19,7 +19,7 @@ cd "$(dirname "$0")/../.."
 verb=${1:-all} beside=no
 for argument in "$@"; do [ "$argument" = --beside ] && beside=yes; done
 case $verb in
-  request | parse | render | scrape | serve | concurrent | poll | linear | start | scan | find | site | scale | versus | check | fleet | all) ;;
+  request | parse | render | scrape | serve | concurrent | poll | linear | start | scan | find | report | site | scale | versus | check | fleet | all) ;;
   *)
     sed -n 's/^#   /usage: /p' "$0" >&2
     exit 2

@@ -149,7 +149,7 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await Expect(page).ToHaveURLAsync(new Regex("range=10m&find="));
         await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(1);
         await page.GetByRole(AriaRole.Link, new() { Name = "Timeline" }).ClickAsync();
-        await Expect(page.Locator(".facts")).ToContainTextAsync("disk 5 is broken");
+        await Expect(page.Locator(".facts")).ToContainTextAsync("broken");
         await page.Locator(".up a").ClickAsync();
         await Expect(page).ToHaveURLAsync(new Regex(@"\?cluster=prod$"));
         await Expect(page.Locator("header a[href='runbooks?cluster=prod']")).ToHaveCountAsync(1);

@@ -22,9 +22,12 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
     /// <summary>Client failures less than this far apart are merged into one period.</summary>
     private static readonly TimeSpan MaxFailureGap = TimeSpan.FromSeconds(20);
 
+    private static readonly TimeSpan NoticedWithin = TimeSpan.FromSeconds(10);
+
     private readonly char[] _minutes = (saved?.Minutes ?? "").PadLeft(Minutes, NoData)[^Minutes..].ToCharArray();
     private ClientCan _answer;
     private DateTimeOffset? _canaryFailedAt;
+    private DateTimeOffset _canaryFirstFailedAt;
     private bool _hadQuorum;
 
     /// <summary>The last observations before and during the latest loss of the quorum. An estimate stays between
@@ -150,14 +153,17 @@ internal sealed class ClientHealth(Func<CanaryTries, CanaryHistory> getTries, Sa
             .ToList();
         if (tried?.FindAll(last => last.Error.Length > 0) is [_, ..] failed)
         {
-            var began = failed.Min(last => last.At - last.Took);
+            var began = _canaryFirstFailedAt = _canaryFailedAt is null
+                ? failed.Min(last => last.At - last.Took)
+                : _canaryFirstFailedAt;
             _canaryFailedAt = failed.Max(last => last.At);
             var worked = tries!.Select(history => history.LastSuccess).Where(at => at <= began).Max();
+            // The polls may notice a lost quorum a little after the canary. Only then can the estimate move back.
             return (
                 true,
-                _quorumLostAfter > worked && _quorumLostAfter <= began
-                    ? snapshot.ToWallClock(_quorumLostAfter)
-                    : Between(worked, began)
+                _quorumLostAfter > worked && _quorumLostAfter < began + NoticedWithin
+                    ? snapshot.ToWallClock(_quorumLostAfter < began ? _quorumLostAfter : began)
+                    : Between(snapshot.At - began < NoticedWithin ? null : worked, began)
             );
         }
         if (tries is null or [])

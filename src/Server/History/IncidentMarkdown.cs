@@ -146,6 +146,6 @@ internal static partial class IncidentMarkdown
     /// <summary>Escapes Markdown syntax, because names and error messages from a cluster are untrusted.</summary>
     public static string Escape(string text) => Syntax().Replace(Printable.From(text), @"\$0");
 
-    [GeneratedRegex(@"[\\|<>\[\]*`&~]|^[#+-]|(?<![\p{L}\d])_|_(?![\p{L}\d])")]
+    [GeneratedRegex(@"[\\|<>\[\]*`&~]|[#+-](?<=^.)|_(?:(?<![\p{L}\d]_)|(?![\p{L}\d]))")]
     private static partial Regex Syntax();
 }

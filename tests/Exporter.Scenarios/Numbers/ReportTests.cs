@@ -60,6 +60,12 @@ public sealed class ReportTests : IDisposable
     }
 
     [Fact]
+    public void UnlockingVolumesOpenNoIncident() =>
+        IncidentRun.Play(Incidents.Named("volumes-never-unlock"), watch: (_, analysis) =>
+            Assert.Empty(analysis.Incidents)
+        );
+
+    [Fact]
     public void ASlowRollingRestartDoesNotFillTheHistory()
     {
         for (var host = 1; host <= 6; host++)

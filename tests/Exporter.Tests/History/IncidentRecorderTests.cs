@@ -289,4 +289,23 @@ public sealed class IncidentRecorderTests : IDisposable
         Assert.Empty(disk.WriteFailures);
         Assert.InRange(disk.Begin, broke, _recorded.Now);
     }
+
+    [Theory]
+    [InlineData(0), InlineData(10), InlineData(20)]
+    public void ACanarysTimesAreEstimatesAndStayWithinTheLossOfTheQuorum(int phase)
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(phase);
+        var lostAt = recorded.Now;
+        recorded.Run(120, "kill 1 2 3");
+        var startedAt = recorded.Now;
+        recorded.Run(300, "start 1 2 3");
+
+        var failure = Assert.Single(recorded.Incidents.SelectMany(incident => incident.WriteFailures));
+
+        Assert.True(failure.Estimated);
+        Assert.InRange(failure.From, lostAt.AddSeconds(-5), startedAt); // one poll
+        Assert.InRange(failure.To, startedAt, startedAt.AddSeconds(90));
+        Assert.Contains("estimated)", IncidentMarkdown.Format(recorded.Incidents[0]), StringComparison.Ordinal);
+    }
 }
