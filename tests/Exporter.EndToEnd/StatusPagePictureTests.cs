@@ -44,6 +44,7 @@ public sealed class StatusPagePictureTests(Chromium chromium)
             Ct
         );
         await demo.ReadyAsync(Ct);
+        await demo.Child.TypeAsync("demo-1 traffic 20", Ct);
         await Task.Delay(After(), Ct); // lets the charts collect some history
         await demo.Child.TypeAsync("demo-2 kill 3", Ct);
 
