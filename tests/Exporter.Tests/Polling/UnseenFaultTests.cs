@@ -63,12 +63,12 @@ public sealed class UnseenFaultTests : SimulatedPolling
         Assert.Equal([page], Pages);
     }
 
+    /// <summary>Each phase of the hang against the exporter's reads.</summary>
+    public static TheoryData<int, int, int> Hangs =>
+        [.. Enumerable.Range(0, 30).SelectMany(phase => new[] { (20, 60, phase), (15, 30, phase) }).SampleEvery(11)];
+
     [Theory]
-    [InlineData(20, 60, 0)]
-    [InlineData(20, 60, 7)]
-    [InlineData(15, 30, 2)]
-    [InlineData(15, 30, 5)]
-    [InlineData(15, 30, 9)]
+    [MemberData(nameof(Hangs))]
     public void AnAccessServiceThatKeepsHangingPagesWithinFiveMinutes(int hang, int period, int phase)
     {
         Start(Site, access: true);
