@@ -152,9 +152,8 @@ groups:
     annotations:
       summary: '{{ $labels.cluster }} will run out of space in {{ $value | humanizeDuration }}'
       description: >-
-        {{ range printf "cluster_node_type:clustermgr_space_writable:ratio{node_type=%q}" $labels.node_type | query
-        }}{{ .Value | humanizePercentage }}{{ end }} of the {{ $labels.node_type }} space is writable, and less every
-        day.
+        {{ with $labels.text }}{{ . | humanizePercentage }}{{ else }}Little{{ end }} of the {{ $labels.node_type }}
+        space is writable, and less every day.
 
   - alert: ClustermgrIdcBottleneck
     expr: |
@@ -298,6 +297,5 @@ groups:
       summary: '{{ $labels.member }} of {{ $labels.cluster }} answers in an unknown format'
       description: >-
         The answers of {{ $labels.member }} to /{{ $labels.endpoint }}
-        {{ if eq $labels.kind "missing_field" }}lack required{{ else }}have unknown{{ end }} fields{{ with
-        printf "last_over_time(clustermgr_schema_findings_info{member=%q,kind=%q}[1m])" $labels.member $labels.kind
-        | query }}: {{ . | first | label "text" }}{{ end }}.
+        {{ if eq $labels.kind "missing_field" }}lack required{{ else }}have unknown{{ end }}
+        fields{{ with $labels.text }}: {{ . }}{{ end }}.

@@ -49,9 +49,16 @@ public static class DiskFacts
     /// <summary>Counts the disks that are failed, hung or being repaired.</summary>
     public static long? CountOutOfService(DiskAnalysis analysis) => Sum(analysis, analysis.CountOutOfService);
 
-    /// <summary>Bytes of user data that the blobnodes can hold; null if the leader or code modes are unknown.</summary>
-    public static long? GetCapacity(DiskAnalysis analysis) =>
-        (long?)(analysis.LeaderStat?.Blobnodes?.Total * analysis.Snapshot.WidestCodeMode?.DataShare);
+    /// <summary>Bytes of user data that the nodes can hold; null if the leader or code modes are unknown.</summary>
+    public static long? GetCapacity(DiskAnalysis analysis, string type = ServiceRecord.Blobnode) =>
+        type == ServiceRecord.Blobnode
+            ? (long?)(analysis.LeaderStat?.Blobnodes?.Total * analysis.Snapshot.WidestCodeMode?.DataShare)
+            : analysis.LeaderStat?.Shardnodes?.Total;
+
+    public static double? GetWritableShare(DiskAnalysis analysis, string type = ServiceRecord.Blobnode) =>
+        GetCapacity(analysis, type) is > 0 and var capacity
+            ? (double?)NodeTypes(analysis.LeaderStat).First(node => node.Type == type).Space.Writable / capacity
+            : null;
 
     /// <summary>How many hosts may fail in each IDC before all writes stop; negative if writes have stopped. Empty if
     /// unknown, or if host_aware is off, because writes then do not need one host per unit.</summary>

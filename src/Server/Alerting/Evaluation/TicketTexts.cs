@@ -1,6 +1,8 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using ClustermgrExporter.Alerting.Rules;
 using ClustermgrExporter.Metrics.Families;
@@ -14,6 +16,8 @@ namespace ClustermgrExporter.Alerting.Evaluation;
 /// tickets.yaml takes precedence.</summary>
 internal sealed class TicketTexts(ClusterAnalysis analysis, AlertTemplateGlobals site, Instant at)
 {
+    private const int MaxFields = 10;
+
     private readonly ILookup<(string, Subject), ConditionText> _texts = ConditionText
         .List(analysis)
         .ToLookup(text => (text.Condition.Kind.Name, text.Condition.Subject));
@@ -62,7 +66,7 @@ internal sealed class TicketTexts(ClusterAnalysis analysis, AlertTemplateGlobals
             annotations["command"] = GetCommand(command, subject, analysis.Snapshot);
         }
         var context = AlertTexts.CreateContext(
-            new(labels.Pairs) { ["text"] = text ?? "" },
+            new(labels.Pairs) { ["text"] = text ?? GetFact(ticket) },
             ticket.Value,
             at,
             site.ExternalLabels
@@ -81,6 +85,25 @@ internal sealed class TicketTexts(ClusterAnalysis analysis, AlertTemplateGlobals
             Failure = context.Failure,
         };
     }
+
+    /// <summary>The text of a ticket that has no condition; empty if the fact is unknown.</summary>
+    private string GetFact(ActiveAlert ticket) =>
+        ticket.Rule.ShortName switch
+        {
+            "WritableSpaceRunway" => FormattableString.Invariant(
+                $"{DiskFacts.GetWritableShare(analysis.ReportedStorage, ticket.Labels["node_type"])}"
+            ),
+            "SchemaDrift" => string.Join(
+                ", ",
+                analysis
+                    .Snapshot.Members.Where(member => member.Name == ticket.Labels["member"])
+                    .SelectMany(member => member.Reading?.SchemaFindings ?? [])
+                    .Where(finding => LabelNames.ToLabel(finding.Kind) == ticket.Labels["kind"])
+                    .Take(MaxFields)
+                    .Select(finding => finding.Path)
+            ),
+            _ => "",
+        };
 
     /// <summary>A ticket outlasts its condition if it bridges a gap, or if the condition cannot be checked.</summary>
     private string DescribeAbsent(ConditionKind? kind, Subject subject) =>

@@ -10,8 +10,6 @@ namespace ClustermgrExporter.Metrics.Families;
 
 internal static class MemberFamilies
 {
-    private const int MaxFields = 10;
-
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =
     [
         PerMember(
@@ -122,20 +120,6 @@ internal static class MemberFamilies
                 var endpoint = LabelNames.ToLabel(Endpoint.Stat);
                 lines.Add(stat.SchemaFindings.Length - missing, member, endpoint, "unknown_field");
                 lines.Add(missing, member, endpoint, "missing_field");
-            }
-        ),
-        EachStat(
-            "clustermgr_schema_findings_info",
-            "member endpoint kind text",
-            "Names the fields that clustermgr_schema_findings counts.",
-            $"`text` has at most {MaxFields} names. Absent without findings.",
-            (lines, member, stat) =>
-            {
-                foreach (var kind in stat.SchemaFindings.GroupBy(finding => finding.Kind, finding => finding.Path))
-                {
-                    var fields = string.Join(", ", kind.Take(MaxFields));
-                    lines.Add(true, member, LabelNames.ToLabel(Endpoint.Stat), LabelNames.ToLabel(kind.Key), fields);
-                }
             }
         ),
         Each(

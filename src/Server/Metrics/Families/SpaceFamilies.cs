@@ -20,11 +20,7 @@ internal static class SpaceFamilies
                 + "several code modes are enabled, the exporter uses the mode with the most units. Absent for "
                 + $"blobnodes while the code modes are unknown. {Absent}",
             GetNodeTypes,
-            (lines, analysis, node) =>
-                lines.Add(
-                    node.Type == "blobnode" ? DiskFacts.GetCapacity(analysis.ReportedStorage) : node.Space.Total,
-                    node.Type
-                )
+            (lines, analysis, node) => lines.Add(DiskFacts.GetCapacity(analysis.ReportedStorage, node.Type), node.Type)
         ),
         Space("clustermgr_space_free_bytes", "Free space.", "free_space.", space => space.Free),
         Space("clustermgr_space_used_bytes", "Used space.", "used_space.", space => space.Used),

@@ -43,7 +43,7 @@ internal static class ListRow
             SortValue.From(DiskFacts.CountOutOfService(status.Analysis.Storage))
         ),
         new("space", ReportColumn.From(UiMessages.WritableSpace), Descending: false, status =>
-            SortValue.From(WritableShare(status.Analysis))
+            SortValue.From(DiskFacts.GetWritableShare(status.Analysis.Storage))
         ),
     ];
 
@@ -102,7 +102,7 @@ internal static class ListRow
             HtmlText.OrUnknown(DiskFacts.CountOutOfService(analysis.Storage), disks =>
                 HtmlText.Highlight(disks > 0, HtmlText.Count((long?)disks))
             ),
-            Space(WritableShare(analysis)),
+            Space(DiskFacts.GetWritableShare(analysis.Storage)),
         ];
     }
 
@@ -139,12 +139,6 @@ internal static class ListRow
                     ]
             )
             .Distinct();
-
-    private static double? WritableShare(ClusterAnalysis analysis) =>
-        DiskFacts.GetCapacity(analysis.Storage) is { } capacity and > 0
-        && analysis.Raft.Leader?.Reading?.Blobnodes?.Writable is { } writable
-            ? (double)writable / capacity
-            : null;
 
     private static string? GetLeaderName(LeaderFacts? leader) =>
         leader is null ? null : leader.Member ?? $"node {leader.NodeId}";

@@ -46,7 +46,7 @@ internal static class SpacePlots
     private static Markup Gauge(ClusterAnalysis analysis, string type, SpaceReading space, bool named)
     {
         // Writable space is shown relative to the capacity for user data, which excludes parity.
-        var fillable = type == "blobnode" ? DiskFacts.GetCapacity(analysis.Storage) : space.Total;
+        var fillable = DiskFacts.GetCapacity(analysis.Storage, type);
         (Message Name, long? Bytes, string Class, bool Always)[] rows =
         [
             (UiMessages.UsedSpace, space.Used, "strong", true),

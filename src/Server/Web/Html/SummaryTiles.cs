@@ -132,7 +132,7 @@ internal static class SummaryTiles
                 ? UiMessages.WritableShare(
                     HtmlText.Percent(writable, capacity),
                     ByteSizeText.Format(capacity),
-                    HtmlText.Percent(space.Used ?? 0, space.Total ?? 0)
+                    space is { Used: { } used, Total: { } total } ? HtmlText.Percent(used, total) : "-"
                 )
             : Message.Verbatim("");
         TimeSpan? left = forecast is { Seconds: var seconds }
