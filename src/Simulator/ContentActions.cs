@@ -23,14 +23,6 @@ public static class ContentActions
                 }
             });
 
-        public void SetDiskUse(uint disk, double share) =>
-            cluster.Update(() =>
-            {
-                var found = cluster.State.Inventory.Find(disk);
-                cluster.State.Inventory.FillTo(cluster.State.Now);
-                found.Used = (long)(found.Size * share);
-            });
-
         /// <summary>Sets a device fault. A failing disk is marked broken, unless it is being dropped: clustermgr
         /// rejects that.</summary>
         public void SetDiskFault(uint id, DiskFault fault) =>

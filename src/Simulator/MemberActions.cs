@@ -65,16 +65,8 @@ public static class MemberActions
         /// <summary>Partitions the member from the other members. The exporter can still reach it.</summary>
         public void Isolate(ulong member) => cluster.UpdateLinks(member, m => m.IsolatedAt ??= cluster.State.Now);
 
-        /// <summary>Partitions the member from the whole cluster, so that it turns no client away.</summary>
-        public void Unplug(ulong member) =>
-            cluster.UpdateLinks(member, m => (m.IsolatedAt, m.IsUnplugged) = (m.IsolatedAt ?? cluster.State.Now, true));
-
         public void Heal(ulong member) =>
             cluster.UpdateLinks(member, m => (m.IsolatedAt, m.ApartFrom, m.IsUnplugged) = (null, null, false));
-
-        /// <summary>Cuts the link between two members, until the first is healed. Both still reach the
-        /// others.</summary>
-        public void Separate(ulong member, ulong other) => cluster.UpdateLinks(member, m => m.ApartFrom = other);
 
         public void SetFaults(ulong member, MemberFaults faults) => cluster.UpdateMember(member, m =>
             {
@@ -89,16 +81,6 @@ public static class MemberActions
                     cluster.State.Heartbeats.Release(m);
                 }
             });
-
-        public void SetReadOnly(ulong member, bool readOnly) =>
-            cluster.UpdateMember(member, m => m.ReadOnly = readOnly);
-
-        /// <summary>Keeps the member's raft log this many entries behind the leader's.</summary>
-        public void Lag(ulong member, ulong entries) => cluster.UpdateMember(member, m => m.LagEntries = entries);
-
-        /// <summary>Keeps the member's applied index this many entries behind its commit index.</summary>
-        public void DelayApply(ulong member, ulong entries) =>
-            cluster.UpdateMember(member, m => m.ApplyBacklog = entries);
 
         public void TransferLeadership(ulong target) => cluster.UpdateMember(target, cluster.State.Raft.Transfer);
 
@@ -115,7 +97,7 @@ public static class MemberActions
             return id;
         }
 
-        private void UpdateLinks(ulong member, Action<Member> change) => cluster.UpdateMember(member, m =>
+        internal void UpdateLinks(ulong member, Action<Member> change) => cluster.UpdateMember(member, m =>
             {
                 change(m);
                 cluster.State.Raft.OnLinksChanged();

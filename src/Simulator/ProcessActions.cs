@@ -73,34 +73,6 @@ public static class ProcessActions
             }
             return matching.Count;
         }
-
-        /// <summary>Restarts a blobnode at another address, as enable_node_ip_change allows. The old address stays
-        /// registered, and stays in the units of volumes.</summary>
-        public void MoveBlobnode(string url, string newUrl)
-        {
-            cluster.KillBlobnode(url);
-            cluster.Update(() =>
-            {
-                var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
-                (host.FormerUrl, host.Url) = (url, newUrl);
-                host.SetSending(true, cluster.State.Now);
-                cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
-            });
-        }
-
-        /// <summary>Restarts a blobnode at another address, of which clustermgr's list of disks does not learn. Its
-        /// heartbeats carry ids, so they still arrive.</summary>
-        public void MoveBlobnodeUnnoticed(string url, string newUrl)
-        {
-            cluster.KillBlobnode(url);
-            cluster.Update(() =>
-            {
-                var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
-                (host.ServesAt, host.IsBlocked) = (newUrl, true);
-                host.SetSending(true, cluster.State.Now);
-                cluster.State.Services.Add(new(BlobnodeService, newUrl, host.Idc));
-            });
-        }
     }
 
     extension(SimulationState state)

@@ -27,18 +27,6 @@ public static class ServiceActions
                 cluster.State.Access.Traits = isOn ? others | trait : others;
             });
 
-        /// <summary>Sends the requests of clients that are due, and returns how many were sent and have failed so
-        /// far.</summary>
-        public SentRequests SendClientRequests() =>
-            cluster.Update(() =>
-            {
-                var access = cluster.State.Access;
-                cluster
-                    .State.Services.FindAll(service => service.Name == SimulatedAccess.Service)
-                    .ForEach(access.SendTraffic);
-                return access.Traffic.Total;
-            });
-
         public void SetLargeMode(LargeMode mode) =>
             cluster.Update(() =>
             {

@@ -162,8 +162,6 @@ public sealed class ClusterAnalysis
             && Snapshot.Sidecars.Any(other => other.State != SidecarState.NeverSeen)
         );
 
-    public static ClusterAnalysis FromSnapshot(ClusterSnapshot snapshot) => new(snapshot);
-
     public static ClientAnalysis AnalyzeClients(HostAnalysis services) =>
         ClientAnalysis.Analyze(services.Raft, services, new DiskAnalysis(services.Raft, services));
 

@@ -71,7 +71,7 @@ public sealed class CanaryVerdictTests
     }
 
     private static string Describe(ClusterSnapshot snapshot) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe();
+        new ClusterAnalysis(snapshot).Clients.Writes!.Describe();
 
     private static ClusterSnapshot WithCanaryWrites(ClusterSnapshot snapshot, string access, string writes) =>
         writes.Aggregate(snapshot with { Canaries = [new(access)] }, (before, write) =>
@@ -80,7 +80,7 @@ public sealed class CanaryVerdictTests
                 null,
                 CanaryStep.Put,
                 new(Start, TimeSpan.FromMilliseconds(18), write == '+' ? "" : "broken"),
-                ClusterAnalysis.FromSnapshot(before).Diagnosis.IsLeaderlessForClients
+                new ClusterAnalysis(before).Diagnosis.IsLeaderlessForClients
             )
         );
 }

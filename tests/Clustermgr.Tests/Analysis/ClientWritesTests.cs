@@ -174,7 +174,7 @@ public sealed class ClientWritesTests
             .WithProxies(proxies, _ => true)
             .WithProxies(proxies, proxy => live.Contains(proxy.Idc, StringComparison.Ordinal));
 
-        Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe());
+        Assert.Equal(text, new ClusterAnalysis(snapshot).Clients.Writes!.Describe());
     }
 
     /// <summary>clustermgr lists a dead proxy as live for up to three minutes. If the proxy is still listed after that,
@@ -185,7 +185,7 @@ public sealed class ClientWritesTests
     public void ProxyThatRefusesProbesCountsAsLiveIfStillListedAfterFourMinutes(int minutes, string text)
     {
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.1.1", "z1")];
-        var analysis = ClusterAnalysis.FromSnapshot(
+        var analysis = new ClusterAnalysis(
             Of("a", "b", "c")
                 .Says(0, Leading())
                 .Says(1, Following(2))
@@ -220,7 +220,7 @@ public sealed class ClientWritesTests
             );
         }
 
-        Assert.Equal(text, ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe());
+        Assert.Equal(text, new ClusterAnalysis(snapshot).Clients.Writes!.Describe());
     }
 
     /// <summary>A decommissioned IDC is recognized by having no live blobnode either.</summary>
@@ -230,7 +230,7 @@ public sealed class ClientWritesTests
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.9.1", "old")];
         var snapshot = Of("a", "b", "c").Says(0, Leading()).WithProxies(proxies, proxy => proxy.Idc == "z0");
 
-        Assert.Equal("yes", ClusterAnalysis.FromSnapshot(snapshot).Clients.Writes!.Describe());
+        Assert.Equal("yes", new ClusterAnalysis(snapshot).Clients.Writes!.Describe());
     }
 
     /// <summary>Clients keep querying a removed member, because their member list is static.</summary>
@@ -261,9 +261,9 @@ public sealed class ClientWritesTests
     public void WritesAreAtRiskOrFailWhenTheLeaderRespondsButHasNoQuorum(int withoutSpace, string text) =>
         Assert.Equal(
             text,
-            ClusterAnalysis
-                .FromSnapshot(Analyse(WithoutSpace(withoutSpace, leader: 1)).Snapshot.ApplyQuorum(false))
-                .Clients.Writes!.Describe()
+            new ClusterAnalysis(
+                Analyse(WithoutSpace(withoutSpace, leader: 1)).Snapshot.ApplyQuorum(false)
+            ).Clients.Writes!.Describe()
         );
 
     /// <summary>Members report no disks in a new cluster, and right after they have installed a raft
@@ -314,7 +314,7 @@ public sealed class ClientWritesTests
         Assert.True(Lasts(hung.Says(0, Leader(1, 5, [1, 3]).WithSpace(Live), at: 6)));
 
         static bool? Lasts(ClusterSnapshot snapshot) =>
-            ClusterAnalysis.FromSnapshot(snapshot).Clients.WritesByMember[1]!.IsLasting;
+            new ClusterAnalysis(snapshot).Clients.WritesByMember[1]!.IsLasting;
     }
 
     private static StatReading Leading() => Leader(1, 5, [1, 2, 3]).WithSpace(Live);
@@ -339,7 +339,7 @@ public sealed class ClientWritesTests
         Analyse(members).Clients.Writes is { } writes ? (writes.Answer, writes.Describe()) : default;
 
     private static ClusterAnalysis Analyse(params StatReading[] members) =>
-        ClusterAnalysis.FromSnapshot(
+        new ClusterAnalysis(
             members.Index().Aggregate(Of("a", "b", "c"), (before, member) => before.Says(member.Index, member.Item))
         );
 }

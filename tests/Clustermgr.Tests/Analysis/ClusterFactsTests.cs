@@ -9,32 +9,32 @@ public sealed class ClusterFactsTests
     public void AMemberThatWasRemovedAndStillRunsIsNotCounted()
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2])).Says(1, Follower(2, 5, 1));
-        var analysis = ClusterAnalysis.FromSnapshot(snapshot.Says(2, Follower(3, 5, 1)));
+        var analysis = new ClusterAnalysis(snapshot.Says(2, Follower(3, 5, 1)));
         Assert.Equal((2, 2), analysis.Raft.CountMembers());
         Assert.Equal([false, false, true], analysis.Raft.Members.Select(member => member.Raft == RaftStanding.Removed));
         Assert.Equal((2, 3), Count(snapshot.Fails(2, Outcome.Refused)));
         // The leader's member list is stale, so member c may have been added in the meantime.
         Assert.Equal((2, 3), Count(analysis.Snapshot.Fails(0, Outcome.Refused, at: 60, times: 3)));
 
-        static (int, int) Count(ClusterSnapshot snapshot) => ClusterAnalysis.FromSnapshot(snapshot).Raft.CountMembers();
+        static (int, int) Count(ClusterSnapshot snapshot) => new ClusterAnalysis(snapshot).Raft.CountMembers();
     }
 
     [Fact]
     public void LeaderIsTakenFromTheFollowersWhenItIsDownOrNotConfigured()
     {
-        var healthy = ClusterAnalysis.FromSnapshot(Healthy());
+        var healthy = new ClusterAnalysis(Healthy());
         Assert.Equal(new LeaderFacts("a", 1, 5, true), healthy.Raft.DescribeLeader());
         Assert.Null(healthy.Raft.FindUnlistedLeader());
 
-        var silent = ClusterAnalysis.FromSnapshot(Healthy().Fails(0, Outcome.Timeout, times: 3));
+        var silent = new ClusterAnalysis(Healthy().Fails(0, Outcome.Timeout, times: 3));
         Assert.Equal(new LeaderFacts("a", 1, 5, false), silent.Raft.DescribeLeader());
         Assert.Null(silent.Raft.FindUnlistedLeader());
 
-        var unlisted = ClusterAnalysis.FromSnapshot(Of("b").Says(0, Follower(2, 5, 1)));
+        var unlisted = new ClusterAnalysis(Of("b").Says(0, Follower(2, 5, 1)));
         Assert.Equal(new LeaderFacts("a:9998", 1, 5, null), unlisted.Raft.DescribeLeader());
         Assert.Equal("a:9998", unlisted.Raft.FindUnlistedLeader());
 
-        Assert.Null(ClusterAnalysis.FromSnapshot(Of("b").Says(0, Follower(2, 5, 0))).Raft.DescribeLeader());
+        Assert.Null(new ClusterAnalysis(Of("b").Says(0, Follower(2, 5, 0))).Raft.DescribeLeader());
     }
 
     [Fact]
@@ -53,11 +53,11 @@ public sealed class ClusterFactsTests
             Available = 10,
             Expired = 1,
         };
-        var analysis = ClusterAnalysis.FromSnapshot(Of("a").Says(0, Leader(1, 5, [1]).WithSpace(z0, z1)));
+        var analysis = new ClusterAnalysis(Of("a").Says(0, Leader(1, 5, [1]).WithSpace(z0, z1)));
 
         Assert.Equal(19, DiskFacts.Sum(analysis.Storage, analysis.Storage.CountUsable));
         Assert.Null(DiskFacts.Sum(analysis.Storage, (_, idc) => idc.Broken));
-        Assert.Null(DiskFacts.Sum(ClusterAnalysis.FromSnapshot(Healthy()).Storage, analysis.Storage.CountUsable));
+        Assert.Null(DiskFacts.Sum(new ClusterAnalysis(Healthy()).Storage, analysis.Storage.CountUsable));
         Assert.Null(DiskFacts.Sum(analysis.Storage, (_, _) => long.MaxValue));
         Assert.Equal(["blobnode"], DiskFacts.NodeTypes(analysis.Raft.Leader!.Reading).Select(node => node.Type));
     }
@@ -66,7 +66,7 @@ public sealed class ClusterFactsTests
     public void MemberLagIsTakenFromTheLeadersPeerList()
     {
         var leader = Leader(1, 5, [Peer(1), Peer(2, match: 70), Peer(3)]);
-        var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, leader));
+        var analysis = new ClusterAnalysis(Healthy().Says(0, leader));
 
         Assert.Equal([0UL, 30UL, 0UL], analysis.Snapshot.Members.Select(member => analysis.Raft.GetLag(member)));
         Assert.Equal(3, analysis.Raft.MembersUp);

@@ -41,7 +41,7 @@ public sealed class ClusterTrackerTests
     private static ClusterAnalysis Play(bool isRead, params (double At, Outcome Outcome)[] answers)
     {
         var tracker = new ClusterTracker(ClusterMemory.None);
-        var analysis = ClusterAnalysis.FromSnapshot(Cluster.Healthy());
+        var analysis = new ClusterAnalysis(Cluster.Healthy());
         foreach (var (at, outcome) in answers)
         {
             analysis = tracker.Advance(

@@ -211,13 +211,12 @@ public sealed class ConditionsTests
     public void MemberThatRejectsTheSecretStillCountsForTheQuorum() =>
         Assert.Equal(
             ConditionState.No,
-            ClusterAnalysis
-                .FromSnapshot(
-                    Healthy()
-                        .Fails(1, Outcome.Auth, at: 10)
-                        .Fails(0, Outcome.Refused, at: 60)
-                        .Says(2, Follower(3, 5, 1), at: 80)
-                )
+            new ClusterAnalysis(
+                Healthy()
+                    .Fails(1, Outcome.Auth, at: 10)
+                    .Fails(0, Outcome.Refused, at: 60)
+                    .Says(2, Follower(3, 5, 1), at: 80)
+            )
                 .Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
                 .State
         );
@@ -235,14 +234,13 @@ public sealed class ConditionsTests
     public void QuorumLostTextNamesTheDeadFollowersWhileTheLeaderStillLeads() =>
         Assert.Equal(
             $"Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding. {Lost}",
-            ClusterAnalysis
-                .FromSnapshot(
-                    Healthy()
-                        .Fails(1, Outcome.Refused, at: 40)
-                        .Fails(2, Outcome.Refused, at: 40)
-                        .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
-                        .ApplyQuorum(false)
-                )
+            new ClusterAnalysis(
+                Healthy()
+                    .Fails(1, Outcome.Refused, at: 40)
+                    .Fails(2, Outcome.Refused, at: 40)
+                    .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
+                    .ApplyQuorum(false)
+            )
                 .Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost)
                 .Text
         );
@@ -287,9 +285,9 @@ public sealed class ConditionsTests
 
         Assert.Equal(
             doWait,
-            ClusterAnalysis
-                .FromSnapshot(snapshot)
-                .Diagnosis.Conditions.Any(condition => condition.Kind == ConditionKind.HeartbeatsWait)
+            new ClusterAnalysis(snapshot).Diagnosis.Conditions.Any(condition =>
+                condition.Kind == ConditionKind.HeartbeatsWait
+            )
         );
     }
 
@@ -439,13 +437,10 @@ public sealed class ConditionsTests
     }
 
     internal static ImmutableArray<Condition> Find(ClusterSnapshot snapshot) =>
-        ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.Conditions;
+        new ClusterAnalysis(snapshot).Diagnosis.Conditions;
 
     internal static ConditionState GetState(ClusterSnapshot snapshot, string condition) =>
-        ClusterAnalysis
-            .FromSnapshot(snapshot)
-            .Diagnosis.Conditions.First(candidate => candidate.Kind.Name == condition)
-            .State;
+        new ClusterAnalysis(snapshot).Diagnosis.Conditions.First(candidate => candidate.Kind.Name == condition).State;
 
     internal static void AssertHolds(ClusterSnapshot snapshot, params string[] expected) =>
         Assert.Equal(

@@ -226,7 +226,7 @@ public sealed class DiskHealthTests
         }
 
         var snapshot = Healthy().Apply(new HostChunks(Start, Start).Add(new([.. disks], 0), Start).Complete(Start));
-        return ClusterAnalysis.FromSnapshot(
+        return new ClusterAnalysis(
             snapshot.Fold(DiskState.Repaired, new(Start, row.IsFirstRepaired ? [disks[0]] : [], false)) with
             {
                 DiskIo = records,

@@ -16,7 +16,7 @@ public sealed class ForeignMemberTests
     {
         StatReading[] answers = [Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(id, 900, 1)];
         var snapshot = order.Aggregate(Of("a", "b", "x"), (before, i) => before.Says(i, answers[i]));
-        var analysis = ClusterAnalysis.FromSnapshot(snapshot);
+        var analysis = new ClusterAnalysis(snapshot);
 
         Assert.Equal(
             [Outcome.Ok, Outcome.Ok, Outcome.OtherCluster],
@@ -43,7 +43,7 @@ public sealed class ForeignMemberTests
                 .Says(0, Leader(1, 5, [1, 2, 3]), at)
                 .Says(1, Follower(2, 5, 1), at);
             // In the first poll, the higher term could still be the result of an election that has just ended.
-            Assert.Equal(at == 5 ? null : "a", ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader?.Name);
+            Assert.Equal(at == 5 ? null : "a", new ClusterAnalysis(snapshot).Raft.Leader?.Name);
             Assert.Equal(at == 5 ? Outcome.Ok : Outcome.OtherCluster, snapshot.Members[2].Outcome);
         }
         Assert.Equal(Start.AddSeconds(10), snapshot.Members[2].Since);
@@ -57,10 +57,10 @@ public sealed class ForeignMemberTests
         for (var at = 0; at <= 20; at += 5)
         {
             snapshot = snapshot.Says(2, Follower(3, 900, 1), at).Says(0, Leader(1, 5, [1, 2, 3]), at);
-            Assert.Null(ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader);
+            Assert.Null(new ClusterAnalysis(snapshot).Raft.Leader);
         }
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]), 25);
-        Assert.Equal("a", ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader?.Name);
+        Assert.Equal("a", new ClusterAnalysis(snapshot).Raft.Leader?.Name);
     }
 
     /// <summary>A leader whose host was frozen learns of the new term as late as a partitioned leader does.</summary>
@@ -74,7 +74,7 @@ public sealed class ForeignMemberTests
         }
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]), 45);
 
-        Assert.Equal("c", ClusterAnalysis.FromSnapshot(snapshot).Raft.Leader?.Name);
+        Assert.Equal("c", new ClusterAnalysis(snapshot).Raft.Leader?.Name);
         Assert.Equal(Outcome.Ok, snapshot.Members[2].Outcome);
     }
 
@@ -139,7 +139,7 @@ public sealed class ForeignMemberTests
             snapshot.Members[0].Detail,
             StringComparison.Ordinal
         );
-        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).Raft.FindUnlistedLeader());
+        Assert.Equal("y:9998", new ClusterAnalysis(snapshot).Raft.FindUnlistedLeader());
     }
 
     /// <summary>Otherwise the exporter would suggest adding the foreign member's leader to the configuration.</summary>
@@ -158,7 +158,7 @@ public sealed class ForeignMemberTests
             [Outcome.OtherCluster, Outcome.Ok, Outcome.Ok],
             snapshot.Members.Select(member => member.Outcome!.Value)
         );
-        Assert.Equal("y:9998", ClusterAnalysis.FromSnapshot(snapshot).Raft.FindUnlistedLeader());
+        Assert.Equal("y:9998", new ClusterAnalysis(snapshot).Raft.FindUnlistedLeader());
     }
 
     [Fact]
@@ -218,6 +218,6 @@ public sealed class ForeignMemberTests
             .Says(1, Follower(2, 5, 1), at: 5)
             .Says(2, Leader(3, 6, [1, 2, 3]), at: 8, took: 3);
 
-        Assert.Equal("c", ClusterAnalysis.FromSnapshot(elected).Raft.Leader?.Name);
+        Assert.Equal("c", new ClusterAnalysis(elected).Raft.Leader?.Name);
     }
 }

@@ -35,5 +35,5 @@ public sealed class ImpairedViewTests
     }
 
     private static bool IsImpaired(ClusterSnapshot snapshot) =>
-        QuorumRules.IsOnlySidecarBlocked(ClusterAnalysis.FromSnapshot(snapshot).Raft);
+        QuorumRules.IsOnlySidecarBlocked(new ClusterAnalysis(snapshot).Raft);
 }

@@ -37,7 +37,7 @@ public sealed class LeaderEligibilityTests
         Assert.Equal(
             expected is null,
             LeaderEligibility.IsAnyInTransition(
-                ClusterAnalysis.FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, member) }).Raft
+                new ClusterAnalysis(snapshot with { Members = snapshot.Members.SetItem(1, member) }).Raft
             )
         );
     }
@@ -50,7 +50,7 @@ public sealed class LeaderEligibilityTests
         var leader = Leader(1, 5, [1, 2, 3]);
         var snapshot = Healthy().Says(0, leader with { Raft = leader.Raft with { Transferee = transferee } });
 
-        Assert.Equal(expected, LeaderEligibility.IsAnyInTransition(ClusterAnalysis.FromSnapshot(snapshot).Raft));
+        Assert.Equal(expected, LeaderEligibility.IsAnyInTransition(new ClusterAnalysis(snapshot).Raft));
     }
 
     /// <summary>Restarting the leader causes an election, which the stalled follower could win.</summary>
@@ -63,11 +63,9 @@ public sealed class LeaderEligibilityTests
             NotAppliedSince = snapshot.Members[1].RequestedAt - Thresholds.AppliesWithin,
         };
 
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart[0]);
+        Assert.True(new ClusterAnalysis(snapshot).Raft.SafeToRestart[0]);
         Assert.False(
-            ClusterAnalysis
-                .FromSnapshot(snapshot with { Members = snapshot.Members.SetItem(1, stuck) })
-                .Raft.SafeToRestart[0]
+            new ClusterAnalysis(snapshot with { Members = snapshot.Members.SetItem(1, stuck) }).Raft.SafeToRestart[0]
         );
     }
 
@@ -82,8 +80,7 @@ public sealed class LeaderEligibilityTests
 
         Assert.Equal(
             "Node 4 (d:10110): node 3 answers at d:9998, the address of node 4. Correct nodeId in its configuration file.",
-            ClusterAnalysis
-                .FromSnapshot(snapshot)
+            new ClusterAnalysis(snapshot)
                 .Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.PeerNotReplicating)
                 .Text
         );
@@ -154,7 +151,7 @@ public sealed class LeaderEligibilityTests
             .Says(1, Follower(2, 5, 1, 2000) with { Volumes = new() { Total = own } })
             .Says(2, Follower(3, 5, 1, 2000) with { Volumes = new() { Total = known } });
 
-        var found = ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.FindHolding(ConditionKind.MemberDiffers).ToList();
+        var found = new ClusterAnalysis(snapshot).Diagnosis.FindHolding(ConditionKind.MemberDiffers).ToList();
 
         Assert.Equal([emptied], Find("with empty metadata directories"));
         Assert.Equal(known < own ? ["a"] : [], Find("transfer leadership to b"));
@@ -183,7 +180,7 @@ public sealed class LeaderEligibilityTests
                 snapshot = snapshot.Says(index, reading, second + takes[index], takes[index]);
                 if (second >= 15)
                 {
-                    yield return ClusterAnalysis.FromSnapshot(snapshot);
+                    yield return new ClusterAnalysis(snapshot);
                 }
             }
         }

@@ -21,7 +21,7 @@ public sealed class LoneMemberTests
         var first = Of(Rules with { Role = new LoneSidecar() }, "a").Says(0, reading);
 
         var analysis = new ClusterTracker(ClusterMemory.None).Advance(
-            ClusterAnalysis.FromSnapshot(first),
+            new ClusterAnalysis(first),
             first.Says(0, reading, seconds)
         );
 

@@ -88,7 +88,7 @@ public sealed class MemberHealthTests
     {
         var row = Rows[situation];
 
-        var health = ClusterAnalysis.FromSnapshot(row.Snapshot).Raft.Members[2];
+        var health = new ClusterAnalysis(row.Snapshot).Raft.Members[2];
 
         Assert.Equal((row.Http, row.Raft, row.BlocksHeartbeats), (health.Http, health.Raft, health.BlocksHeartbeats));
     }
@@ -124,7 +124,7 @@ public sealed class MemberHealthTests
             Settings = Rules with { UsesHttpProxy = usesProxy },
         };
 
-        var health = ClusterAnalysis.FromSnapshot(snapshot).Raft.Members[2];
+        var health = new ClusterAnalysis(snapshot).Raft.Members[2];
 
         Assert.Equal(
             (http, http == HttpState.Unreachable, blocksHeartbeats),
@@ -143,7 +143,7 @@ public sealed class MemberHealthTests
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, peers)).Says(1, Follower(2, 5, 1)).Fails(2, outcome);
 
-        Assert.Equal(isRetired, ClusterAnalysis.FromSnapshot(snapshot).Raft.Members[2].IsRetired);
+        Assert.Equal(isRetired, new ClusterAnalysis(snapshot).Raft.Members[2].IsRetired);
     }
 
     private static ClusterSnapshot Silent(Unresponsiveness how, int inactiveReadings, double at = 0)

@@ -68,7 +68,7 @@ public sealed class MemberIdentityTests
         };
         var mistaken = Of("a", "b", "c").Says(first, body).Says(second, body).Says(2, Follower(3, 5, 1));
         Assert.Equal([Outcome.Ok, Outcome.Ok, Outcome.Ok], mistaken.Members.Select(member => member.Outcome!.Value));
-        var analysis = ClusterAnalysis.FromSnapshot(mistaken);
+        var analysis = new ClusterAnalysis(mistaken);
         Assert.Equal(1UL, analysis.Raft.Leader?.NodeId);
         // One voter cannot be identified, so the quorum margin is unknown.
         Assert.Equal((1, 3, null), (analysis.Raft.Leaders, analysis.Raft.Voters, analysis.Raft.QuorumMargin));
@@ -77,7 +77,7 @@ public sealed class MemberIdentityTests
         var healed = mistaken.Says(1, Follower(2, 5, 1)).Says(0, Elsewhere);
         Assert.Equal([Outcome.Ok, Outcome.Ok, Outcome.Ok], healed.Members.Select(member => member.Outcome!.Value));
         Assert.Equal([1UL, 2UL, 3UL], healed.Members.Select(member => member.NodeId!.Value));
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(healed).Raft.QuorumMargin);
+        Assert.Equal(1, new ClusterAnalysis(healed).Raft.QuorumMargin);
         Assert.Equal([0, 0, 0], healed.Members.Select(member => member.LeaderChanges));
         Assert.Equal(Outcome.Forwarded, healed.Says(1, Elsewhere).Members[1].Outcome); // b's ID is known now
     }
@@ -146,7 +146,7 @@ public sealed class MemberIdentityTests
     {
         var body = Follower(2, 5, 1);
         var cluster = Of("a", "b", "alias").Says(0, LeaderBody).Says(1, body).Says(2, body);
-        Assert.Null(ClusterAnalysis.FromSnapshot(cluster).Raft.QuorumMargin); // node 3 is not polled
+        Assert.Null(new ClusterAnalysis(cluster).Raft.QuorumMargin); // node 3 is not polled
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class PageVotesTests
     [Fact]
     public void ANewProcessRulesOutOnlyWhatTheMembersShow()
     {
-        var clear = ClusterAnalysis.FromSnapshot(Healthy().ApplyQuorum(true)).Paging.Clear;
+        var clear = new ClusterAnalysis(Healthy().ApplyQuorum(true)).Paging.Clear;
 
         Assert.Equal([new(PageKind.QuorumDown), new PageKey(PageKind.MonitoringBlind)], clear.AsEnumerable());
     }

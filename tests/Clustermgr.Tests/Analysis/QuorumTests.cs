@@ -8,7 +8,7 @@ public sealed class QuorumTests
     [Fact]
     public void HealthyClusterOfThreeHasAQuorumMarginOfOne()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(Healthy());
+        var analysis = new ClusterAnalysis(Healthy());
         Assert.Equal(
             (3, 3, 2, 1),
             (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin)
@@ -19,7 +19,7 @@ public sealed class QuorumTests
     [Fact]
     public void OnlyTheDeadMemberIsSafeToRestartWhenOneOfThreeIsDown()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(Healthy().Fails(2, Outcome.Refused, times: 3));
+        var analysis = new ClusterAnalysis(Healthy().Fails(2, Outcome.Refused, times: 3));
         Assert.Equal(0, analysis.Raft.QuorumMargin);
         Assert.Equal([false, false, true], analysis.Raft.SafeToRestart);
     }
@@ -33,7 +33,7 @@ public sealed class QuorumTests
     {
         var snapshot = Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1)).Fails(2, outcome);
 
-        Assert.Equal([isSafe, isSafe], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart[..2]);
+        Assert.Equal([isSafe, isSafe], new ClusterAnalysis(snapshot).Raft.SafeToRestart[..2]);
     }
 
     /// <summary>Node 3 is configured twice: its first address is down, and its second address responds.</summary>
@@ -47,7 +47,7 @@ public sealed class QuorumTests
             .Fails(2, Outcome.Refused, times: 3)
             .Says(3, Follower(3, 5, 1));
 
-        Assert.Equal([true, true], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart[..2]);
+        Assert.Equal([true, true], new ClusterAnalysis(snapshot).Raft.SafeToRestart[..2]);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class QuorumTests
             .Fails(1, Outcome.Refused, times: 3)
             .Fails(2, Outcome.Refused, times: 3)
             .Says(0, Follower(1, 5, 0));
-        var analysis = ClusterAnalysis.FromSnapshot(lost);
+        var analysis = new ClusterAnalysis(lost);
         Assert.Equal((3, 2, -1), (analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
         Assert.Equal([false, false, false], analysis.Raft.SafeToRestart);
     }
@@ -73,7 +73,7 @@ public sealed class QuorumTests
             snapshot = snapshot.Says(0, Leader(1, 5, peers), at);
         }
 
-        var analysis = ClusterAnalysis.FromSnapshot(snapshot.ApplyQuorum(true));
+        var analysis = new ClusterAnalysis(snapshot.ApplyQuorum(true));
 
         Assert.Equal(0, analysis.Raft.QuorumMargin);
         Assert.Contains(analysis.Diagnosis.Conditions, condition =>
@@ -85,7 +85,7 @@ public sealed class QuorumTests
     public void LearnersDoNotVote()
     {
         var reading = Leader(1, 5, [Peer(1), Peer(2), Peer(3), Peer(4, learner: true)]);
-        var analysis = ClusterAnalysis.FromSnapshot(
+        var analysis = new ClusterAnalysis(
             Of("a", "b", "c", "d")
                 .Says(0, reading)
                 .Says(1, Follower(2, 5, 1))
@@ -111,7 +111,7 @@ public sealed class QuorumTests
         {
             snapshot = snapshot.Says((int)id - 1, Follower(id, 5, 1));
         }
-        var analysis = ClusterAnalysis.FromSnapshot(snapshot);
+        var analysis = new ClusterAnalysis(snapshot);
         Assert.Equal((quorum, margin), (analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
     }
 
@@ -119,7 +119,7 @@ public sealed class QuorumTests
     public void LaggingFollowerMakesRestartingTheOthersUnsafe()
     {
         var reading = Leader(1, 5, [Peer(1, match: 5000), Peer(2, match: 5000), Peer(3, match: 100)], commit: 5000);
-        var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, reading));
+        var analysis = new ClusterAnalysis(Healthy().Says(0, reading));
         Assert.Equal([false, false, true], analysis.Raft.SafeToRestart);
         Assert.Equal(4900UL, analysis.Raft.Peers[2].LagEntries);
     }
@@ -134,7 +134,7 @@ public sealed class QuorumTests
             [Peer(1, match: 5000), Peer(2, match: 5000), Peer(3, active: false, match: 0, state: PeerState.Probe)],
             commit: 5000
         );
-        var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, reading));
+        var analysis = new ClusterAnalysis(Healthy().Says(0, reading));
         Assert.Equal([0UL, 0UL, null], analysis.Raft.Peers.Select(peer => peer.LagEntries));
     }
 
@@ -142,13 +142,13 @@ public sealed class QuorumTests
     public void PartitionedFollowerMakesRestartingTheOthersUnsafe() =>
         Assert.Equal(
             [false, false, true],
-            ClusterAnalysis.FromSnapshot(Healthy().Says(2, Follower(3, 5, 0))).Raft.SafeToRestart
+            new ClusterAnalysis(Healthy().Says(2, Follower(3, 5, 0))).Raft.SafeToRestart
         );
 
     [Fact]
     public void VotersAreUnknownUntilALeaderHasResponded()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(
+        var analysis = new ClusterAnalysis(
             Of("a", "b", "c").Says(0, Follower(1, 5, 0)).Fails(1, Outcome.Refused).Fails(2, Outcome.Refused)
         );
         Assert.Equal((null, null, null), (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.QuorumMargin));
@@ -158,7 +158,7 @@ public sealed class QuorumTests
     [Fact]
     public void QuorumMarginIsUnknownUntilEveryMemberWasPolled()
     {
-        var first = ClusterAnalysis.FromSnapshot(Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])));
+        var first = new ClusterAnalysis(Of("a", "b", "c").Says(0, Leader(1, 5, [1, 2, 3])));
         Assert.Null(first.Raft.QuorumMargin);
         Assert.All(first.Raft.SafeToRestart, safe => Assert.Null(safe));
     }
@@ -167,39 +167,33 @@ public sealed class QuorumTests
     public void PartitionedVoterDoesNotCountForTheQuorumMargin()
     {
         var cut = Healthy().Says(2, Follower(3, 5, 0));
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(cut).Raft.QuorumMargin);
-        Assert.Equal(-1, ClusterAnalysis.FromSnapshot(cut.Fails(1, Outcome.Refused)).Raft.QuorumMargin);
+        Assert.Equal(0, new ClusterAnalysis(cut).Raft.QuorumMargin);
+        Assert.Equal(-1, new ClusterAnalysis(cut.Fails(1, Outcome.Refused)).Raft.QuorumMargin);
     }
 
     [Fact]
     public void MemberWaitingForAnElectionIsNotPartitioned()
     {
         var leaderGone = Healthy().Fails(0, Outcome.Refused).Says(2, Follower(3, 5, 0)); // b still reports a as leader
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(leaderGone).Raft.QuorumMargin);
+        Assert.Equal(0, new ClusterAnalysis(leaderGone).Raft.QuorumMargin);
     }
 
     [Fact]
     public void MemberPolledBeforeTheElectionIsNotPartitioned()
     {
         var elected = Healthy().Says(2, Leader(3, 6, [1, 2, 3]), at: 5);
-        Assert.Equal(1, ClusterAnalysis.FromSnapshot(elected).Raft.QuorumMargin);
-        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(elected).Raft.SafeToRestart);
+        Assert.Equal(1, new ClusterAnalysis(elected).Raft.QuorumMargin);
+        Assert.Equal([true, true, true], new ClusterAnalysis(elected).Raft.SafeToRestart);
         // A member that was polled in the same tick or earlier may not know of the election yet.
-        Assert.Equal(
-            1,
-            ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 5.004)).Raft.QuorumMargin
-        );
-        Assert.Equal(
-            1,
-            ClusterAnalysis.FromSnapshot(elected.Says(1, Follower(2, 5, 0), at: 7, took: 3)).Raft.QuorumMargin
-        );
+        Assert.Equal(1, new ClusterAnalysis(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 5.004)).Raft.QuorumMargin);
+        Assert.Equal(1, new ClusterAnalysis(elected.Says(1, Follower(2, 5, 0), at: 7, took: 3)).Raft.QuorumMargin);
     }
 
     [Fact]
     public void MemberStillInTheOldTermAfterTheElectionIsPartitioned()
     {
         var elected = Healthy().Says(1, Leader(2, 6, [1, 2, 3]), at: 5).Says(2, Follower(3, 6, 2), at: 5);
-        var deposed = ClusterAnalysis.FromSnapshot(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 10));
+        var deposed = new ClusterAnalysis(elected.Says(0, Leader(1, 5, [1, 2, 3]), at: 10));
         Assert.Equal(0, deposed.Raft.QuorumMargin);
         Assert.Equal([true, false, false], deposed.Raft.SafeToRestart);
     }
@@ -221,7 +215,7 @@ public sealed class QuorumTests
             .Fails(0, Outcome.Refused)
             .Says(1, Follower(2, 5, 0), at: 5)
             .Says(2, Follower(3, 5, 0), at: 5);
-        var elected = ClusterAnalysis.FromSnapshot(leaderless.Says(1, Leader(2, 6, [1, 2, 3]), at: 10));
+        var elected = new ClusterAnalysis(leaderless.Says(1, Leader(2, 6, [1, 2, 3]), at: 10));
         Assert.Equal(0, elected.Raft.QuorumMargin);
     }
 
@@ -232,13 +226,13 @@ public sealed class QuorumTests
             .Says(2, Follower(3, 5, 0))
             .Says(0, Leader(1, 6, [1, 2, 3]))
             .Says(1, Follower(2, 6, 1));
-        Assert.Equal(0, ClusterAnalysis.FromSnapshot(first).Raft.QuorumMargin);
+        Assert.Equal(0, new ClusterAnalysis(first).Raft.QuorumMargin);
     }
 
     [Fact]
     public void QuorumMarginIsUnknownWhenNoMemberResponds()
     {
-        var blind = ClusterAnalysis.FromSnapshot(
+        var blind = new ClusterAnalysis(
             Healthy().Fails(0, Outcome.Timeout).Fails(1, Outcome.Timeout).Fails(2, Outcome.Timeout)
         );
         Assert.Null(blind.Raft.QuorumMargin);
@@ -248,18 +242,14 @@ public sealed class QuorumTests
     [Fact]
     public void AVoterThatIsNotConfiguredMakesTheMarginUnknown()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(
-            Of("a", "b").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1))
-        );
+        var analysis = new ClusterAnalysis(Of("a", "b").Says(0, Leader(1, 5, [1, 2, 3])).Says(1, Follower(2, 5, 1)));
         Assert.Equal((3, null), (analysis.Raft.Voters, analysis.Raft.QuorumMargin));
     }
 
     [Fact]
     public void FollowerSidecarWithoutPeersKnowsNeitherVotersNorQuorum()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(
-            Of(Rules with { Role = new LoneSidecar() }, "b").Says(0, Follower(2, 5, 1))
-        );
+        var analysis = new ClusterAnalysis(Of(Rules with { Role = new LoneSidecar() }, "b").Says(0, Follower(2, 5, 1)));
         Assert.Equal(
             (null, null, null, null),
             (analysis.Raft.MemberCount, analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin)
@@ -271,7 +261,7 @@ public sealed class QuorumTests
     [Fact]
     public void LeaderSidecarKnowsVotersAndRestartSafetyButNotTheQuorumMargin()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(
+        var analysis = new ClusterAnalysis(
             Of(Rules with { Role = new LoneSidecar() }, "a").Says(0, Leader(1, 5, [1, 2, 3]))
         );
         Assert.Equal((3, 2, null), (analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
@@ -281,7 +271,7 @@ public sealed class QuorumTests
     [Fact]
     public void RemovedMemberThatStillReportsALeaderIsNotAVoter()
     {
-        var analysis = ClusterAnalysis.FromSnapshot(Healthy().Says(0, Leader(1, 5, [1, 2])));
+        var analysis = new ClusterAnalysis(Healthy().Says(0, Leader(1, 5, [1, 2])));
         Assert.Equal((2, 2, 0), (analysis.Raft.Voters, analysis.Raft.Quorum, analysis.Raft.QuorumMargin));
     }
 
@@ -296,6 +286,6 @@ public sealed class QuorumTests
             .Says(0, Leader(1, 5, [Peer(1), Peer(2), Peer(4, match: match)]))
             .Says(1, Follower(2, 5, 1));
 
-        Assert.Equal([expected, expected], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart);
+        Assert.Equal([expected, expected], new ClusterAnalysis(snapshot).Raft.SafeToRestart);
     }
 }

@@ -31,7 +31,7 @@ public sealed class SilentHostsTests
 
         static (long?, long?) CountExpiredAndSilent(ClusterSnapshot snapshot)
         {
-            var analysis = ClusterAnalysis.FromSnapshot(snapshot);
+            var analysis = new ClusterAnalysis(snapshot);
             return (
                 DiskFacts.Sum(analysis.Storage, (_, idc) => idc.Expired),
                 DiskFacts.Sum(analysis.Storage, analysis.Storage.CountExpired)
@@ -49,7 +49,7 @@ public sealed class SilentHostsTests
         var broken = new DiskList(Start, [Disk(1, Silent), Disk(3, "http://live:1")], Truncated: false);
         var snapshot = Healthy().WithExpiredBlobnodes(Silent).Fold(DiskState.Broken, broken);
 
-        Assert.Equal(3, ClusterAnalysis.FromSnapshot(snapshot).Volumes.Evaluate(volume).Missing);
+        Assert.Equal(3, new ClusterAnalysis(snapshot).Volumes.Evaluate(volume).Missing);
     }
 
     private static HostChunks Listed() =>

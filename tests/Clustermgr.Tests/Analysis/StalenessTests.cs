@@ -83,11 +83,11 @@ public sealed class StalenessTests
         {
             snapshot = snapshot.Says(0, silent, at);
         }
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[1].Active); // inactive for only 10 s
+        Assert.True(new ClusterAnalysis(snapshot).Raft.Peers[1].Active); // inactive for only 10 s
         snapshot = snapshot.Says(0, silent, 20);
-        Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[1].Active);
+        Assert.False(new ClusterAnalysis(snapshot).Raft.Peers[1].Active);
         snapshot = snapshot.Says(0, Leader(1, 5, [1, 2, 3]), 25).Says(0, silent, 30);
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[1].Active);
+        Assert.True(new ClusterAnalysis(snapshot).Raft.Peers[1].Active);
     }
 
     [Fact]
@@ -95,8 +95,8 @@ public sealed class StalenessTests
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2, active: false), Peer(3)]);
         var snapshot = Healthy().Says(0, silent, 15).Says(0, silent, 30);
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[1].Active);
-        Assert.False(ClusterAnalysis.FromSnapshot(snapshot.Says(0, silent, 45)).Raft.Peers[1].Active);
+        Assert.True(new ClusterAnalysis(snapshot).Raft.Peers[1].Active);
+        Assert.False(new ClusterAnalysis(snapshot.Says(0, silent, 45)).Raft.Peers[1].Active);
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class StalenessTests
         var silent = new[] { Peer(1), Peer(2), Peer(3, active: false) };
         var snapshot = Healthy().Says(0, Leader(1, 5, silent), 5).Says(0, Leader(1, 5, silent), 12);
         snapshot = snapshot.Says(1, Leader(2, 6, silent), 18).Says(1, Leader(2, 6, silent), 25);
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[2].Active);
+        Assert.True(new ClusterAnalysis(snapshot).Raft.Peers[2].Active);
     }
 
     [Fact]
@@ -118,7 +118,7 @@ public sealed class StalenessTests
             snapshot = snapshot.Says(0, Leader(1, 5, silent), at);
         }
         snapshot = snapshot.Says(1, Leader(2, 6, silent), 35);
-        Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[2].Active);
+        Assert.False(new ClusterAnalysis(snapshot).Raft.Peers[2].Active);
     }
 
     /// <summary>Right after the exporter starts, active=false could be a momentary flicker or a week-long
@@ -128,14 +128,14 @@ public sealed class StalenessTests
     {
         var silent = Leader(1, 5, [Peer(1), Peer(2), Peer(3, active: false)]);
         var snapshot = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Says(2, Follower(3, 5, 1));
-        Assert.Null(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[2].Active);
+        Assert.Null(new ClusterAnalysis(snapshot).Raft.Peers[2].Active);
         // c reports the leader.
-        Assert.Equal([true, true, true], ClusterAnalysis.FromSnapshot(snapshot).Raft.SafeToRestart);
+        Assert.Equal([true, true, true], new ClusterAnalysis(snapshot).Raft.SafeToRestart);
 
         var dead = Of("a", "b", "c").Says(0, silent).Says(1, Follower(2, 5, 1)).Fails(2, Outcome.Refused);
-        Assert.False(ClusterAnalysis.FromSnapshot(dead).Raft.Peers[2].Active);
+        Assert.False(new ClusterAnalysis(dead).Raft.Peers[2].Active);
         var partitioned = snapshot.Says(2, Follower(3, 5, 0));
-        Assert.False(ClusterAnalysis.FromSnapshot(partitioned).Raft.Peers[2].Active);
+        Assert.False(new ClusterAnalysis(partitioned).Raft.Peers[2].Active);
     }
 
     [Fact]
@@ -147,6 +147,6 @@ public sealed class StalenessTests
         {
             snapshot = snapshot.Says(0, own, at);
         }
-        Assert.True(ClusterAnalysis.FromSnapshot(snapshot).Raft.Peers[0].Active);
+        Assert.True(new ClusterAnalysis(snapshot).Raft.Peers[0].Active);
     }
 }

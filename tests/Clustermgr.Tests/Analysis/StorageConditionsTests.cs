@@ -58,10 +58,10 @@ public sealed class StorageConditionsTests
 
         var listed = asked.CarryOverTo(Of("a", "b", "c"))!;
 
-        Assert.Empty(ClusterAnalysis.FromSnapshot(listed).Services.FindIdcsWithoutProxy());
+        Assert.Empty(new ClusterAnalysis(listed).Services.FindIdcsWithoutProxy());
         Assert.Equal(
             ["z0"],
-            ClusterAnalysis.FromSnapshot(listed.WithProxies(proxies, _ => false)).Services.FindIdcsWithoutProxy()
+            new ClusterAnalysis(listed.WithProxies(proxies, _ => false)).Services.FindIdcsWithoutProxy()
         );
     }
 

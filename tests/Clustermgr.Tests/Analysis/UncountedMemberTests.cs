@@ -20,7 +20,7 @@ public sealed class UncountedMemberTests
         Assert.Equal(0, running.Snapshot.RecentStatistics!.Blobnodes!.Disks);
 
         ClusterAnalysis Install(ClusterSnapshot snapshot) =>
-            ClusterAnalysis.FromSnapshot(Poll(Poll(snapshot, 60, 2, leader, Empty), 65, 2, leader, Empty));
+            new ClusterAnalysis(Poll(Poll(snapshot, 60, 2, leader, Empty), 65, 2, leader, Empty));
 
         static StatReading Empty(int index, StatReading reading) => WithoutDisks(reading, volumes: 0);
     }
@@ -30,7 +30,7 @@ public sealed class UncountedMemberTests
     {
         var snapshot = Poll(Poll(Poll(Working(), 5, 6, leader, Empty), 10, 6, leader, Empty), 15, 6, leader, Empty);
 
-        Assert.False(ClusterAnalysis.FromSnapshot(snapshot).Diagnosis.Holds(ConditionKind.MemberUncounted));
+        Assert.False(new ClusterAnalysis(snapshot).Diagnosis.Holds(ConditionKind.MemberUncounted));
         Assert.Equal(0, snapshot.RecentStatistics!.Blobnodes!.Disks);
 
         static StatReading Empty(int index, StatReading reading) => WithoutDisks(reading, volumes: 0);
@@ -45,7 +45,7 @@ public sealed class UncountedMemberTests
     {
         var snapshot = Poll(Poll(Working(), 5, 6, leader, Read), 10, 6, leader, Read);
 
-        var analysis = ClusterAnalysis.FromSnapshot(snapshot);
+        var analysis = new ClusterAnalysis(snapshot);
 
         Assert.Equal("c", Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberUncounted)).Subject.Member);
         Assert.Contains(analysis.Incidents, incident => incident.Cause == "member_uncounted");
@@ -63,7 +63,7 @@ public sealed class UncountedMemberTests
             .Fails(1, Outcome.Timeout, 10, 1)
             .Says(2, Read(2, Leader(3, 6, [1, 2, 3])), 10);
 
-        var analysis = ClusterAnalysis.FromSnapshot(Poll(Poll(alone, 15, 6, 2, Read), 20, 6, 2, Read));
+        var analysis = new ClusterAnalysis(Poll(Poll(alone, 15, 6, 2, Read), 20, 6, 2, Read));
 
         Assert.Equal("c", Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberUncounted)).Subject.Member);
         Assert.Contains(analysis.Incidents, incident => incident.Cause == "member_uncounted");

@@ -49,7 +49,7 @@ public sealed class VolumeTests
         var snapshot = Cluster
             .Healthy()
             .Fold(DiskState.Broken, new DiskList(Cluster.Start, [Disk(1, "10.1.0.1", 0)], false));
-        var impact = new RemovalImpact(ClusterAnalysis.FromSnapshot(snapshot).Volumes, ["10.1.0.1:8889"], []);
+        var impact = new RemovalImpact(new ClusterAnalysis(snapshot).Volumes, ["10.1.0.1:8889"], []);
         impact.Add(
             Page(
                 // Volume 1 has two units on the host. The unit on the broken disk is already missing.
@@ -80,7 +80,7 @@ public sealed class VolumeTests
     [Fact]
     public void RemovalImpactListsHostsAndDisksThatHoldNoUnits()
     {
-        var impact = new RemovalImpact(ClusterAnalysis.FromSnapshot(Cluster.Healthy()).Volumes, ["10.9.9.9:1"], [7, 9]);
+        var impact = new RemovalImpact(new ClusterAnalysis(Cluster.Healthy()).Volumes, ["10.9.9.9:1"], [7, 9]);
         impact.Add(Page(Row(1, 11, 0, (9, "http://10.1.0.2:8889"))));
         Assert.Equal(["10.9.9.9:1", "disk 7"], impact.Unmatched);
         Assert.False(impact.IsHarmful);

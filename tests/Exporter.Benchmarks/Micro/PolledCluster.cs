@@ -37,7 +37,7 @@ internal static class PolledCluster
         );
         var log = Serilog.Core.Logger.None;
         var state = new ClusterPublication(
-            ClusterAnalysis.FromSnapshot(start),
+            new ClusterAnalysis(start),
             new ClusterHistory($"cluster-{number}", new EventSequence()),
             new ChangeLog(log, $"cluster-{number}", clock)
         );

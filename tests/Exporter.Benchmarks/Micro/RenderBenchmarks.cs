@@ -27,5 +27,5 @@ public class RenderBenchmarks
     }
 
     [Benchmark(Description = "analyse one cluster")]
-    public object Analyse() => ClusterAnalysis.FromSnapshot(_analysis.Snapshot);
+    public object Analyse() => new ClusterAnalysis(_analysis.Snapshot);
 }

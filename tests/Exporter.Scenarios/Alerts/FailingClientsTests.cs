@@ -211,7 +211,8 @@ public sealed class FailingClientsTests
         var analysis = Watch(3, "0:00 access shared on; 1:00 failures 100");
 
         Assert.Contains("are shared", Assert.Single(analysis.Paging.Open).Advice, StringComparison.Ordinal);
-        Assert.Equal((ClientCan.No, 0), (analysis.Clients.Writes?.Answer, analysis.Clients.Requests.Total.All));
+        var total = analysis.Clients.Requests.Total;
+        Assert.Equal((ClientCan.No, 0, 0), (analysis.Clients.Writes?.Answer, total.Writes.All, total.Reads.All));
     }
 
     [Fact]

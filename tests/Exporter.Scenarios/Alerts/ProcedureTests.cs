@@ -83,7 +83,7 @@ public sealed class ProcedureTests
         PeerReading[] peers = [Cluster.Peer(1), Cluster.Peer(2), Cluster.Peer(4) with { Host = "c:10110" }];
         var snapshot = Cluster.Healthy().Says(0, Cluster.Leader(1, 5, peers)).Fails(2, Outcome.Refused, times: 3);
 
-        var advice = ClusterAnalysis.FromSnapshot(snapshot).Incidents[0].Instructions.First();
+        var advice = new ClusterAnalysis(snapshot).Incidents[0].Instructions.First();
 
         var quoted = Regex.Match(AlertFiles.Text("docs/operations.md"), "Ignore \"(.+?)\" in `status`");
         Assert.StartsWith($"{quoted.Groups[1]} on c", $"{advice}", StringComparison.Ordinal);

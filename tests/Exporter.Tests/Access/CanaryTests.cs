@@ -34,7 +34,7 @@ public sealed class CanaryTests : IDisposable
             settings,
             steady.Now
         );
-        _state = new(ClusterAnalysis.FromSnapshot(start with { Canaries = [new(Access.Name)] }), steady);
+        _state = new(new ClusterAnalysis(start with { Canaries = [new(Access.Name)] }), steady);
         _canary = CreateCanary(4096);
     }
 

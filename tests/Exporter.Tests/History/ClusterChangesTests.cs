@@ -122,7 +122,7 @@ public sealed class ClusterChangesTests
     private static string[] DescribeChanges(ClusterSnapshot before, ClusterSnapshot after) =>
         [
             .. ClusterChanges
-                .Between(ClusterAnalysis.FromSnapshot(before), ClusterAnalysis.FromSnapshot(after))
+                .Between(new ClusterAnalysis(before), new ClusterAnalysis(after))
                 .Select(change => $"{change.Kind} {change.Subject}: {change.Sentence}"),
         ];
 }

@@ -62,7 +62,7 @@ public sealed class FirstMistakeTests : SimulatedPolling
 
         Assert.Equal(
             "Check the pod of 10.0.0.3:9998, and its node.",
-            $"{ClusterAnalysis.FromSnapshot(snapshot).Incidents[0].Remediation[0]}"
+            $"{new ClusterAnalysis(snapshot).Incidents[0].Remediation[0]}"
         );
     }
 

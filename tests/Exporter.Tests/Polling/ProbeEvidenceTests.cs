@@ -185,7 +185,7 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
             null
         );
 
-        var alerts = evaluator.Evaluate(ClusterAnalysis.FromSnapshot(own), times.Add(0, 60), own.At);
+        var alerts = evaluator.Evaluate(new ClusterAnalysis(own), times.Add(0, 60), own.At);
 
         Assert.DoesNotContain(alerts.Alerts, alert => alert.Name == "VoterMismatch");
     }

@@ -160,7 +160,7 @@ public sealed class ClusterVerdictTests
         PageOf(Healthy(), new AlertList([.. alerts], ""));
 
     private static ClusterStatus PageOf(ClusterSnapshot snapshot, AlertList? alerts) =>
-        new(ClusterAnalysis.FromSnapshot(snapshot)) { Evaluated = alerts };
+        new(new ClusterAnalysis(snapshot)) { Evaluated = alerts };
 
     private static (VerdictKind, string) Verdict(ClusterStatus page) => (page.Verdict.Kind, page.Verdict.Text);
 }

@@ -47,7 +47,7 @@ internal static class ClusterDiagram
                     )
             );
         }
-        return ClusterAnalysis.FromSnapshot(snapshot);
+        return new ClusterAnalysis(snapshot);
     }
 
     private static string Name(ulong id) => $"{id}:9998";

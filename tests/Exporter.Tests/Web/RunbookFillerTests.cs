@@ -22,7 +22,7 @@ public sealed class RunbookFillerTests
         };
 
         var filler = new RunbookFiller(
-            ClusterAnalysis.FromSnapshot(snapshot),
+            new ClusterAnalysis(snapshot),
             PollingFixture.Cluster("prod", "abc"),
             "",
             new("7", "h:8889", "balance")
@@ -40,7 +40,7 @@ public sealed class RunbookFillerTests
     {
         var cluster = PollingFixture.Cluster("prod", "a") with { Members = [new("first", new(url))] };
 
-        var filler = new RunbookFiller(ClusterAnalysis.FromSnapshot(Samples.Snapshot("prod")), cluster, "first");
+        var filler = new RunbookFiller(new ClusterAnalysis(Samples.Snapshot("prod")), cluster, "first");
 
         Assert.Equal(expected, filler.Fill("http://MEMBER/stat 'http://MEMBER/list?a=1'"));
     }

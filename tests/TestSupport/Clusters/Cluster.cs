@@ -159,7 +159,7 @@ internal static class Cluster
     public static ClusterAnalysis Track(params IEnumerable<ClusterSnapshot> snapshots) =>
         snapshots
             .Skip(1)
-            .Aggregate(ClusterAnalysis.FromSnapshot(snapshots.First()), new ClusterTracker(ClusterMemory.None).Advance);
+            .Aggregate(new ClusterAnalysis(snapshots.First()), new ClusterTracker(ClusterMemory.None).Advance);
 
     public static Answer<T> Ok<T>(T value, double at = 0)
         where T : class => new(Outcome.Ok, value, "", Start.AddSeconds(at), TimeSpan.FromMilliseconds(5));

@@ -1,3 +1,4 @@
+using ClustermgrSimulator.Access;
 using ClustermgrSimulator.Storage;
 
 namespace ClustermgrExporter.Tests.Support;
@@ -53,6 +54,72 @@ internal static class SimulatorActions
         /// <summary>Removes the member from the raft configuration. Its process keeps running and reports its last
         /// leader.</summary>
         public void RemoveMember(ulong member) => cluster.UpdateMember(member, cluster.State.Raft.Remove);
+
+        /// <summary>Partitions the member from the whole cluster, so that it turns no client away.</summary>
+        public void Unplug(ulong member) =>
+            cluster.UpdateLinks(member, m => (m.IsolatedAt, m.IsUnplugged) = (m.IsolatedAt ?? cluster.State.Now, true));
+
+        /// <summary>Cuts the link between two members, until the first is healed. Both still reach the
+        /// others.</summary>
+        public void Separate(ulong member, ulong other) => cluster.UpdateLinks(member, m => m.ApartFrom = other);
+
+        public void SetReadOnly(ulong member, bool readOnly) =>
+            cluster.UpdateMember(member, m => m.ReadOnly = readOnly);
+
+        /// <summary>Keeps the member's raft log this many entries behind the leader's.</summary>
+        public void Lag(ulong member, ulong entries) => cluster.UpdateMember(member, m => m.LagEntries = entries);
+
+        /// <summary>Keeps the member's applied index this many entries behind its commit index.</summary>
+        public void DelayApply(ulong member, ulong entries) =>
+            cluster.UpdateMember(member, m => m.ApplyBacklog = entries);
+
+        /// <summary>Restarts a blobnode at another address, as enable_node_ip_change allows. The old address stays
+        /// registered, and stays in the units of volumes.</summary>
+        public void MoveBlobnode(string url, string newUrl)
+        {
+            cluster.KillBlobnode(url);
+            cluster.Update(() =>
+            {
+                var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
+                (host.FormerUrl, host.Url) = (url, newUrl);
+                host.SetSending(true, cluster.State.Now);
+                cluster.State.Services.Add(new(ProcessActions.BlobnodeService, newUrl, host.Idc));
+            });
+        }
+
+        /// <summary>Restarts a blobnode at another address, of which clustermgr's list of disks does not learn. Its
+        /// heartbeats carry ids, so they still arrive.</summary>
+        public void MoveBlobnodeUnnoticed(string url, string newUrl)
+        {
+            cluster.KillBlobnode(url);
+            cluster.Update(() =>
+            {
+                var host = cluster.State.Inventory.Blobnodes.Single(blobnode => blobnode.Url == url);
+                (host.ServesAt, host.IsBlocked) = (newUrl, true);
+                host.SetSending(true, cluster.State.Now);
+                cluster.State.Services.Add(new(ProcessActions.BlobnodeService, newUrl, host.Idc));
+            });
+        }
+
+        public void SetDiskUse(uint disk, double share) =>
+            cluster.Update(() =>
+            {
+                var found = cluster.State.Inventory.Find(disk);
+                cluster.State.Inventory.FillTo(cluster.State.Now);
+                found.Used = (long)(found.Size * share);
+            });
+
+        /// <summary>Sends the requests of clients that are due, and returns how many were sent and have failed so
+        /// far.</summary>
+        public SentRequests SendClientRequests() =>
+            cluster.Update(() =>
+            {
+                var access = cluster.State.Access;
+                cluster
+                    .State.Services.FindAll(service => service.Name == SimulatedAccess.Service)
+                    .ForEach(access.SendTraffic);
+                return access.Traffic.Total;
+            });
 
         public void SetRepairStalled(bool stalled) => cluster.Update(() => cluster.State.Scheduler.Stalled = stalled);
 

@@ -5,8 +5,6 @@ namespace Clustermgr.Sources.Access;
 /// a deleted blob and an unreadable one look the same.</param>
 public readonly record struct Traffic(RequestCount Writes, RequestCount Reads, long CutShort)
 {
-    public long All => Writes.All + Reads.All;
-
     /// <summary>The reads, with those that were cut short as successes.</summary>
     public RequestCount AnsweredReads => Reads.Add(new RequestCount(CutShort, 0));
 

@@ -83,7 +83,7 @@ public sealed class GuardTests
                 );
         }
 
-        var objections = LeaderGuards.Transfer(ClusterAnalysis.FromSnapshot(snapshot), 2).Objections;
+        var objections = LeaderGuards.Transfer(new ClusterAnalysis(snapshot), 2).Objections;
 
         Assert.Equal(isRefused, objections.Any(objection => !objection.Forcible));
     }

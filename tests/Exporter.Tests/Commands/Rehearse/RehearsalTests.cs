@@ -58,7 +58,7 @@ public sealed class RehearsalTests
     [Fact]
     public async Task RehearsalSummaryReportsAMissingAlertOnlyIfItWasDue()
     {
-        var healthy = ClusterAnalysis.FromSnapshot(Samples.Snapshot("prod"));
+        var healthy = new ClusterAnalysis(Samples.Snapshot("prod"));
         var rehearsal = new Rehearsal(
             () => healthy,
             new RehearsedRules(SitesOfTests.Shipped),

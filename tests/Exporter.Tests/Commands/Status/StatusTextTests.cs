@@ -44,7 +44,7 @@ public sealed class StatusTextTests
         var snapshot = Assert.Single(Judge(cluster)).Analysis.Snapshot;
         var follower = snapshot.Members.Single(member => member.NodeId == 2);
         var nameless = follower with { Reading = follower.Reading! with { LeaderHost = "" } };
-        var analysis = ClusterAnalysis.FromSnapshot(snapshot with { Members = [nameless] });
+        var analysis = new ClusterAnalysis(snapshot with { Members = [nameless] });
 
         Assert.Contains(("leader", "node 1, term 7, as reported by a follower"), SummaryRows.List(analysis, []));
     }
@@ -76,7 +76,7 @@ public sealed class StatusTextTests
 
         Assert.Equal(
             [("writes", "no: requests to access:9500 fail (refused); the last one worked 2m0s ago")],
-            SummaryRows.List(ClusterAnalysis.FromSnapshot(snapshot), []).Take(1)
+            SummaryRows.List(new ClusterAnalysis(snapshot), []).Take(1)
         );
 
         void Try(int minute, string error) =>
@@ -267,10 +267,7 @@ public sealed class StatusTextTests
             {
                 var report = Judge(named.Cluster).Single();
                 var snapshot = report.Analysis.Snapshot with { Cluster = named.Name };
-                return report with
-                {
-                    Status = report.Status with { Analysis = ClusterAnalysis.FromSnapshot(snapshot) },
-                };
+                return report with { Status = report.Status with { Analysis = new ClusterAnalysis(snapshot) } };
             }),
         ];
 
