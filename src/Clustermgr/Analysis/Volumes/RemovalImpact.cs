@@ -136,11 +136,12 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
 
     private bool IsRemoved(VolumeUnit unit) => _disks.Contains(unit.DiskId) || Removes(unit.Host);
 
-    /// <summary>Whether the URL matches a host that the user gave as a URL, host:port or bare host name.</summary>
+    /// <summary>Whether the URL matches a host that the user gave as a URL, host:port, name or address.</summary>
     public static bool IsHost(string url, string host)
     {
         var (address, name) = (NormalizeHost(url), NormalizeHost(host));
-        return address == name || address[..Math.Max(0, address.LastIndexOf(':'))] == name;
+        return address == name
+            || address[..Math.Max(0, address.LastIndexOf(':'))].Trim('[', ']') == name.Trim('[', ']');
     }
 
     public static string NormalizeHost(string host)

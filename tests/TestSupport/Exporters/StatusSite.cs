@@ -81,6 +81,19 @@ internal sealed class StatusSite : IAsyncDisposable
     {
         polled.Start().Run(seconds);
         polled.Registry.Evaluate();
+        return new(await ServeAsync(polled.Registry, polled.Clock, log, access, options, reload, alerting), polled);
+    }
+
+    public static Task<ExporterServer> ServeAsync(
+        ClusterRegistry registry,
+        TimeProvider clock,
+        Logger? log = null,
+        AuthenticationGate? access = null,
+        ServerOptions? options = null,
+        Func<Task<bool>>? reload = null,
+        AlertingView? alerting = null
+    )
+    {
         var telemetry = new ExporterTelemetry(() => new ConfigState(true, Samples.Now, 1), () => Samples.Process);
         if (alerting is not null)
         {
@@ -89,20 +102,17 @@ internal sealed class StatusSite : IAsyncDisposable
         options ??= new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/prom/metrics");
         var site = new WebEndpoints(
             options,
-            polled.Registry,
-            new ExporterMetrics(telemetry, polled.Clock),
-            polled.Clock,
+            registry,
+            new ExporterMetrics(telemetry, clock),
+            clock,
             reload ?? (() => Task.FromResult(false))
         );
-        return new StatusSite(
-            await ExporterServer.StartAsync(
-                options,
-                services => services.AddSingleton(site).AddSingleton(telemetry),
-                access ?? new AuthenticationGate(WebConfig.None, healthWithoutAuth: false),
-                options.MaxConnections ?? DescriptorBudget.MaxScrapes,
-                log ?? Logger.None
-            ),
-            polled
+        return ExporterServer.StartAsync(
+            options,
+            services => services.AddSingleton(site).AddSingleton(telemetry),
+            access ?? new AuthenticationGate(WebConfig.None, healthWithoutAuth: false),
+            options.MaxConnections ?? DescriptorBudget.MaxScrapes,
+            log ?? Logger.None
         );
     }
 
