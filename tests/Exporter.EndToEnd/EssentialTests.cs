@@ -53,6 +53,7 @@ public sealed class EssentialTests(Chromium chromium)
         ["init"] = ("--help", "--access=ADDRESS"), // QuickStartTests runs it
         ["doctor"] = ("--help", "--prometheus=URL"), // DoctorTests runs it
         ["history"] = ("--exporter=EXPORTER", "no incident was recorded"),
+        ["report"] = ("--exporter=EXPORTER --cluster=prod", "Capacity"),
         ["task"] = ("disable balance --config.file=FILE --yes", "done: "),
         ["member"] = ("list --config.file=FILE", "3 voters"),
         ["disk"] = ("list --config.file=FILE", "OFF AVERAGE"),

@@ -26,7 +26,11 @@ public sealed class LastHopTests
     [InlineData("receiver: pager, mute_time_intervals: [always]", 1, "FAILED +routes .* time interval always")]
     [InlineData("receiver: chat", 0, "not confirmed: .* may have been about Other")]
     [InlineData("receiver: pager, group_wait: 1h", 0, "not confirmed: the group_wait of 1h")]
-    [InlineData("receiver: pager, group_by: [namespace]", 0, @"grouping .*\n.*group_by: \[alertname, cluster\]")]
+    [InlineData(
+        "receiver: pager, group_by: [namespace]",
+        0,
+        @"grouping .*\n.*group_by: \[alertname, cluster, ticket\]"
+    )]
     public async Task TheTestPageIsConfirmedOnlyIfAlertmanagerHasSentIt(string route, int exit, string line)
     {
         ExternalTool.Require(AlertmanagerProcess.Program);
