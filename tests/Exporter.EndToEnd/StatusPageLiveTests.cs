@@ -79,7 +79,7 @@ public sealed class StatusPageLiveTests(Chromium chromium, ITestOutputHelper out
         await Assertions.Expect(lost).ToContainTextAsync(new Regex(@" UTC, for \d+ s\. Trying again\."));
         await Assertions
             .Expect(opened.Page.Locator(".sections .cards").First)
-            .ToContainTextAsync(new Regex(@"\b([5-9]|\d\d) s ago")); // the age keeps increasing
+            .ToContainTextAsync(new Regex(@"\b([5-9]|\d\d) s ago"), new() { UseInnerText = true }); // it keeps aging
         await Assertions.Expect(opened.Page.Locator("[role=status]")).ToHaveTextAsync("Cannot reach the exporter.");
         await Assertions.Expect(opened.Page.Locator("main h1")).ToHaveTextAsync("prod"); // old data stays visible
         await Assertions.Expect(opened.Page).ToHaveTitleAsync(new Regex("^Stale! was healthy · prod"));

@@ -77,7 +77,7 @@ public sealed partial class StatusWatchTests
         await using var cluster = Started();
         await using var watch = ProgramUnderTest.StartOnTerminal(
             80,
-            ["status", .. cluster.Flags, "--watch=200ms", "--clustermgr.timeout=30s"],
+            ["status", .. cluster.Flags, "--verbose", "--watch=200ms", "--clustermgr.timeout=30s"],
             new Dictionary<string, string> { ["TERM"] = "xterm", ["NO_COLOR"] = "" }
         );
         // The output is longer than the terminal's 50 lines, so a message reports how many lines were cut off.
