@@ -72,3 +72,6 @@ internal sealed class ClustermgrAdmin(HttpMessageHandler transport, ClientOption
         };
     }
 }
+
+/// <param name="Sentence">A description of the outcome, without secrets and without a final period.</param>
+internal sealed record WriteReply(WriteOutcome Outcome, string Sentence);

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Clustermgr.Admin;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;

@@ -1,8 +1,6 @@
 using Clustermgr.Analysis;
-using Clustermgr.Analysis.Volumes;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Switches;
 using ClustermgrExporter.Status.Documents;
 

@@ -4,7 +4,6 @@ using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Hosts;
-using Microsoft.AspNetCore.Http;
 
 namespace ClustermgrExporter.Web;
 

@@ -1,5 +1,4 @@
 using Clustermgr.Analysis.Clients;
-using Clustermgr.Formatting;
 using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis.Conditions;

@@ -56,8 +56,7 @@ public static class HostUpdates
     extension(ClusterSnapshot snapshot)
     {
         /// <summary>Adds a probe result to a host's history. A response that lists another blobnode's disks (stale DNS,
-        /// NAT or a reused address) counts as foreign.</summary>
-        /// <param name="snapshot">The snapshot from before the probe was sent.</param>
+        /// NAT or a reused address) counts as foreign. Call it on the snapshot from before the probe.</summary>
         public ProbeHistory AddProbe(HostRecord host, ProbeResult result, DateTimeOffset at)
         {
             var expected = snapshot.LastHostChunks?.GetDisks(host.Url) ?? [];

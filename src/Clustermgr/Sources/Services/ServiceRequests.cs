@@ -1,5 +1,6 @@
 using Clustermgr.Client;
 using Clustermgr.Sources.Switches;
+using Refit;
 
 namespace Clustermgr.Sources.Services;
 
@@ -46,4 +47,13 @@ public static class ServiceRequests
                 ct
             );
     }
+}
+
+public interface IServiceReads
+{
+    [Get("/service/list")]
+    Task<HttpResponseMessage> ListAsync(CancellationToken ct);
+
+    [Get("/service/get")]
+    Task<HttpResponseMessage> GetAsync(string name, CancellationToken ct);
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ClustermgrExporter.Alerting.Evaluation;
 using ClustermgrExporter.Storage;
 
@@ -109,3 +110,16 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
     private static byte[] Serialize(SavedAlerts state) =>
         JsonSerializer.SerializeToUtf8Bytes(state, SavedAlertsJson.Default.SavedAlerts);
 }
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true,
+    UseStringEnumConverter = true
+)]
+[JsonSerializable(typeof(SavedVersion))]
+[JsonSerializable(typeof(SavedAlerts))]
+internal sealed partial class SavedAlertsJson : JsonSerializerContext;
+
+internal sealed record SavedVersion(int Version);

@@ -1,7 +1,9 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Sources;
+using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Status.Documents;
@@ -70,4 +72,23 @@ internal class ClusterDetail(ClusterStatus status, string runbooks) : ClusterSum
     [JsonPropertyOrder(1)]
     public HostChunksDocument? HostChunks =>
         Snapshot.HostChunks is { Median: { } median } chunks ? new(Snapshot, chunks, median) : null;
+}
+
+/// <summary>The disks whose state is not normal, such as broken or repairing disks.</summary>
+internal sealed class AbnormalDisksDocument(ClusterSnapshot snapshot)
+{
+    public string? ReadAt => JsonText.FormatTime(snapshot.ToWallClock(snapshot.Disks.ReadAt));
+    public bool Truncated => snapshot.Disks.Truncated;
+    public IEnumerable<DiskDocument> Rows => snapshot.Disks.Disks.Select(record => new DiskDocument(snapshot, record));
+}
+
+internal sealed class ServiceDocument(ClusterSnapshot snapshot, ServiceCount count)
+{
+    public string Service => count.Service;
+    public string Idc => count.Idc;
+    public long Online => count.Online;
+    public long Offline => count.Offline;
+    public IEnumerable<string> OfflineHosts => snapshot.Services.GetOfflineHosts(count);
+    public IEnumerable<long> OfflineSeconds =>
+        snapshot.Services.GetOffline(count).Select(host => (long)(snapshot.At - host.Since).TotalSeconds);
 }

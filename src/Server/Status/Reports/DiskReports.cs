@@ -52,7 +52,7 @@ internal static class DiskReports
             .Add(UiMessages.Disk, disk => ReportCell.Id(disk.Disk))
             .Add(UiMessages.Task, disk => ReportCell.State(disk.Task == TaskReading.DiskDrop ? "drop" : "repair"))
             .Add(UiMessages.UnitsMoved, disk => UnitsMoved(disk, ProgressFacts.IsStalled(analysis.Storage, disk)))
-            .AddNumber(UiMessages.PerMinute, disk => Rate(analysis, disk), dropOrder: 1, isVolatile: true)
+            .AddNumber(UiMessages.PerMinute, Rate, dropOrder: 1, isVolatile: true)
             .Add(UiMessages.Outlook, disk => Outlook(analysis, disk))
             .AddAge(UiMessages.LastChange, disk => analysis.Snapshot.ToWallClock(disk.AdvancedAt))
             .Build("repairs and drops", key: disk => $"{disk.Disk} {disk.Task}");
@@ -69,7 +69,7 @@ internal static class DiskReports
         return new($"{moved}") { Html = Markup.Join([bar, Tag.Span("legend", moved)]) };
     }
 
-    private static ReportCell Rate(ClusterAnalysis analysis, DiskProgress disk) =>
+    private static ReportCell Rate(DiskProgress disk) =>
         ReportCell.From((disk.GetRate() * 60)?.ToString("0.#", CultureInfo.InvariantCulture));
 
     private static ReportCell Outlook(ClusterAnalysis analysis, DiskProgress disk) =>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Verdicts;
@@ -16,4 +17,16 @@ internal sealed class ClusterWithHistory(ClusterStatus status, ClusterHistory? h
     [JsonPropertyOrder(2)]
     public IEnumerable<EventDocument>? Events =>
         history?.EventsAndChanges().Reverse().Take(ClusterHistory.MaxEvents).Select(entry => new EventDocument(entry));
+}
+
+/// <summary>The per-minute samples of the last hours, oldest first.</summary>
+internal sealed record HistoryDocument(int StepSeconds, IEnumerable<SampleDocument> Points);
+
+internal sealed class SampleDocument(Sample sample)
+{
+    public string At => JsonText.FormatTime(sample.At);
+    public string? Term => JsonText.FormatId(sample.Term);
+    public ulong? LagEntries => sample.LagEntries;
+    public long? TotalBytes => sample.TotalBytes;
+    public long? WritableBytes => sample.WritableBytes;
 }

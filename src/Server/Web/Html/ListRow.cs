@@ -1,4 +1,3 @@
-using Clustermgr.Analysis;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;

@@ -1,3 +1,0 @@
-namespace ClustermgrExporter.Alerting.State;
-
-internal sealed record SavedVersion(int Version);
