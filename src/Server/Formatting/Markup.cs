@@ -10,25 +10,25 @@ internal sealed class Markup
 {
     private static readonly HtmlEncoder FormatEncoder = HtmlEncoder.Create(UnicodeRanges.All);
 
-    private readonly StringBuilder _html = new();
-    private readonly List<(int Position, object Value)> _deferred = [];
+    /// <summary>HTML, a message, a template, or a list of parts.</summary>
+    private readonly object _content;
+
+    private Markup(object content) => _content = content;
+
+    private bool IsEmpty =>
+        _content is "" || (_content is List<Markup> parts && parts.TrueForAll(part => part.IsEmpty));
 
     [return: NotNullIfNotNull(nameof(text))]
     public static implicit operator Markup?(string? text) =>
-        text is null ? null : FromHtml(HtmlEncoder.Default.Encode(text));
+        text is null ? null : new(HtmlEncoder.Default.Encode(text));
 
     [return: NotNullIfNotNull(nameof(text))]
-    public static implicit operator Markup?(Message? text) => text is null ? null : Defer(text);
+    public static implicit operator Markup?(Message? text) => text is null ? null : new(text);
 
     /// <summary>Wraps trusted HTML without escaping it.</summary>
-    public static Markup FromHtml(string html)
-    {
-        var markup = new Markup();
-        markup._html.Append(html);
-        return markup;
-    }
+    public static Markup FromHtml(string html) => new(html);
 
-    public static Markup FromTemplate(Action<StringBuilder, Language> render) => Defer(render);
+    public static Markup FromTemplate(Action<StringBuilder, Language> render) => new(render);
 
     /// <summary>Escapes a text that depends on the language.</summary>
     public static Markup FromText(Func<Language, string> text) =>
@@ -36,48 +36,35 @@ internal sealed class Markup
 
     public static Markup Join(IEnumerable<Markup?> parts, string separator = "")
     {
-        var markup = new Markup();
-        foreach (var part in parts.OfType<Markup>())
+        var known = parts.OfType<Markup>();
+        var joined =
+            separator.Length == 0
+                ? known
+                : known.SkipWhile(part => part.IsEmpty).SelectMany(part => (Markup[])[separator, part]).Skip(1);
+        return new(joined.ToList());
+    }
+
+    public void WriteTo(StringBuilder html, Language language)
+    {
+        switch (_content)
         {
-            if (markup._html.Length + markup._deferred.Count > 0)
-            {
-                markup._html.Append(HtmlEncoder.Default.Encode(separator));
-            }
-            markup.Add(part);
+            case List<Markup> parts:
+                parts.ForEach(part => part.WriteTo(html, language));
+                break;
+            case Action<StringBuilder, Language> render:
+                render(html, language);
+                break;
+            default:
+                html.Append(_content as string ?? Render(_content, language));
+                break;
         }
-        return markup;
-    }
-
-    private static Markup Defer(object value)
-    {
-        var markup = new Markup();
-        markup._deferred.Add((0, value));
-        return markup;
-    }
-
-    private void Add(Markup part)
-    {
-        _deferred.AddRange(part._deferred.Select(entry => (_html.Length + entry.Position, entry.Value)));
-        _html.Append(part._html);
     }
 
     public string Render(Language language)
     {
-        var (html, page, from) = (_html.ToString(), new StringBuilder(), 0);
-        foreach (var (position, value) in _deferred)
-        {
-            page.Append(html, from, position - from);
-            if (value is Action<StringBuilder, Language> render)
-            {
-                render(page, language);
-            }
-            else
-            {
-                page.Append(Render(value, language));
-            }
-            from = position;
-        }
-        return page.Append(html, from, html.Length - from).ToString();
+        var html = new StringBuilder();
+        WriteTo(html, language);
+        return html.ToString();
     }
 
     public override string ToString() => Render(Language.English);

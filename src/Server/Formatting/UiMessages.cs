@@ -376,8 +376,6 @@ internal static class UiMessages
 
     public static Message PendingFor(object time) => Of($"pending {time}");
 
-    public static Message Original(object text) => Of($"{text}");
-
     public static Message OriginalText => Of($"Original text");
     public static Message BeganEarlier => Of($"· since the exporter started; may fire earlier in Prometheus");
 

@@ -21,7 +21,17 @@ internal sealed class StatusEndpoint(
     PeriodEndpoints periods
 )
 {
-    public Task ServeAsync(HttpContext context)
+    /// <summary>One page is rendered at a time, so that readers of a large fleet leave the CPU to polls and
+    /// scrapes.</summary>
+    private readonly TaskFactory _renderer = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+
+    public async Task ServeAsync(HttpContext context)
+    {
+        var page = await _renderer.StartNew(() => CreatePage(context).Render(context), CancellationToken.None);
+        await page.WriteAsync(context);
+    }
+
+    private HtmlLayout CreatePage(HttpContext context)
     {
         var clusters = registry.Clusters.ToImmutableArray();
         var requested = context.Request.Query["cluster"].ToString();
@@ -29,15 +39,13 @@ internal sealed class StatusEndpoint(
             requested.Length > 0 ? registry.Find(requested)
             : clusters.Length == 1 ? clusters[0]
             : null;
-        var status =
-            (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
+        return (string?)context.Request.Query["incident"] is { } id ? CreateIncidentPage(id)
             : context.Request.Query.ContainsKey("alerts") ? CreateAlertsPage(registry.Statuses)
             : context.Request.Query.ContainsKey("report") && (requested.Length == 0 || selected is not null)
                 ? CreateReportPage(selected, context.Request.Query["report"].ToString())
             : selected is not null ? Detail(selected, clusters.Length == 1, context.Request.Query)
             : requested.Length > 0 ? CreateUnknownPage(clusters, requested)
             : List(registry.Statuses, ListQuery.Parse(context.Request.Query));
-        return status.WriteAsync(context);
     }
 
     private HtmlLayout List(ImmutableArray<ClusterStatus> clusters, ListQuery query) =>

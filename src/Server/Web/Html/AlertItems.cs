@@ -33,16 +33,17 @@ internal static class AlertItems
         HtmlText.Quiet(alert.FiresAt is null ? UiMessages.FiringFor(time) : UiMessages.PendingFor(time));
 
     /// <summary>Offers the English alert text on translated pages, which show only a summary of the alert.</summary>
-    public static Message RenderOriginal(string sentence) =>
-        UiMessages
-            .Original(
-                Tag.Plain(
-                    "details",
-                    Tag.Plain("summary", UiMessages.OriginalText),
-                    Tag.Create("p", [("lang", "en")], sentence)
-                )
-            )
-            .WithEnglish("");
+    public static Markup RenderOriginal(string sentence) =>
+        Markup.FromTemplate(
+            (html, language) =>
+            {
+                if (language != Language.English)
+                {
+                    var text = Tag.Create("p", [("lang", "en")], sentence);
+                    Tag.Plain("details", Tag.Plain("summary", UiMessages.OriginalText), text).WriteTo(html, language);
+                }
+            }
+        );
 
     /// <summary>Renders when a pending alert will fire, as in "will page in 9 min".</summary>
     public static Markup RenderPending(Alert alert, DateTimeOffset at, DateTimeOffset now)

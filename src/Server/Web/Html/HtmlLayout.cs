@@ -36,7 +36,9 @@ internal sealed class HtmlLayout(string telemetryPath)
 
     public int Status { get; init; } = StatusCodes.Status200OK;
 
-    public Task WriteAsync(HttpContext context)
+    public Task WriteAsync(HttpContext context) => Render(context).WriteAsync(context);
+
+    public StaticResponse Render(HttpContext context)
     {
         context.Response.Headers.ContentSecurityPolicy = Policy;
         context.Response.Headers["Referrer-Policy"] = "no-referrer";
@@ -48,12 +50,7 @@ internal sealed class HtmlLayout(string telemetryPath)
             LanguageSwitch = Language is null ? LanguageChoice.RenderSwitch(language, context.Request) : null,
             TelemetryPath = telemetryPath,
         };
-        var html = layout.Render(language);
-
-        return new StaticResponse("text/html; charset=utf-8", Encoding.UTF8.GetBytes(html))
-        {
-            Status = Status,
-        }.WriteAsync(context);
+        return new("text/html; charset=utf-8", Encoding.UTF8.GetBytes(layout.Render(language))) { Status = Status };
     }
 }
 

@@ -11,12 +11,13 @@ internal abstract partial class Template : RazorSlice
     private static readonly ConcurrentDictionary<string, string> Literals = new(ReferenceEqualityComparer.Instance);
 
     private Language _language = Language.English;
+    private StringBuilder? _html;
 
     public static implicit operator Markup(Template template) => Markup.FromTemplate(template.Render);
 
     public void Render(StringBuilder html, Language language)
     {
-        _language = language;
+        (_html, _language) = (html, language);
 
         // No template awaits anything, so the task is complete.
         this.RenderAsync(html).AsTask().GetAwaiter().GetResult();
@@ -25,7 +26,7 @@ internal abstract partial class Template : RazorSlice
     protected new void WriteLiteral(string? value) =>
         base.WriteLiteral(Literals.GetOrAdd(value ?? "", static text => Indentation().Replace(text, "")));
 
-    protected void Write(Markup? part) => base.WriteLiteral(part?.Render(_language));
+    protected void Write(Markup? part) => part?.WriteTo(_html!, _language);
 
     protected void Write(Message? text) => Write((Markup?)text);
 
