@@ -20,6 +20,7 @@ spec:
     groupBy:
     - alertname
     - cluster
+    - ticket
     matchers:
     - matchType: =~
       name: alertname
