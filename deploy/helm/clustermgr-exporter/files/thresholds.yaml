@@ -24,5 +24,7 @@ ExporterCertificateExpires:
   days: { min: 0.1, max: 365 }
 ExporterAbsent:
   clusters: { min: 3, max: 100000, whole: true }
+ClientsSlow:
+  seconds: { min: 0.01, max: 5 }
 StaleData:
   seconds: { min: 60, max: 86400 }
