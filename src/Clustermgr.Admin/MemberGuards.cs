@@ -219,7 +219,7 @@ public static class MemberGuards
             : null;
 
     private static bool IsLoopback(string address) =>
-        MemberUrl.ParseAddress($"http://{address}", out _) is { IsLoopback: true };
+        MemberUrl.ParseAddress($"http://{address}").Result is { IsLoopback: true };
 
     /// <summary>Returns an error if the raft and HTTP addresses appear swapped, or null. clustermgr accepts any
     /// address, and an unreachable member still counts as a voter. No response is normal, because the member is started

@@ -17,7 +17,7 @@ public sealed record ErrorBody(string Text, int? Status, bool IsJson)
     public bool IsMarkup => !IsJson && Text.AsSpan().TrimStart("\uFEFF \t\r\n").StartsWith('<');
 
     public static ErrorBody Parse(ReadOnlyMemory<byte> utf8) =>
-        JsonBody.Parse(utf8, FromJson, out _)
+        JsonBody.Parse(utf8, FromJson).Result
         ?? new ErrorBody(Encoding.UTF8.GetString(utf8.Span[..Math.Min(utf8.Length, MaxBytes)]), null, false);
 
     private static ErrorBody? FromJson(JsonElement json)

@@ -1,9 +1,11 @@
+using Clustermgr.Formatting;
+
 namespace Clustermgr.Client;
 
 /// <param name="ErrorMapper">Converts an error's status and text to a value; null keeps it an error.</param>
 /// <param name="IsUniversal">True if every clustermgr has the endpoint, so that a 404 means a wrong server.</param>
 public sealed record ResponseFormat<T>(
-    BodyParser<T> Parse,
+    Func<ReadOnlyMemory<byte>, Parsed<T>> Parse,
     Func<int, string, T?>? ErrorMapper = null,
     bool IsUniversal = false
 )
@@ -11,13 +13,7 @@ public sealed record ResponseFormat<T>(
 {
     /// <param name="error">The reason to report whenever <paramref name="read"/> returns null.</param>
     public ResponseFormat(string error, Func<ReadOnlyMemory<byte>, T?> read)
-        : this(
-            (ReadOnlyMemory<byte> body, out string reason) =>
-            {
-                reason = error;
-                return read(body);
-            }
-        ) { }
+        : this(body => read(body) is { } value ? value : new Invalid(error)) { }
 
     /// <summary>The value of a 200 response with an empty body; null when that is invalid.</summary>
     public T? WhenEmpty { get; init; }

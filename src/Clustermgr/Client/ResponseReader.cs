@@ -101,7 +101,8 @@ internal static class ResponseReader
                 ? new(Outcome.Ok, empty, "")
                 : new(Outcome.Invalid, null, "HTTP 200 with an empty body");
         }
-        if (format.Parse(utf8, out var reason) is { } value)
+        var (value, reason) = format.Parse(utf8);
+        if (value is not null)
         {
             return new(Outcome.Ok, value, "");
         }

@@ -127,7 +127,7 @@ public static class LeaderLocator
         out string refusal
     )
     {
-        var leader = MemberUrl.ParseAddress($"{follower.Url.Scheme}://{reading.LeaderHost}", out _);
+        var leader = MemberUrl.ParseAddress($"{follower.Url.Scheme}://{reading.LeaderHost}").Result;
         var known = snapshot.Members.FirstOrDefault(member =>
             string.Equals(member.Address, leader?.Address, StringComparison.OrdinalIgnoreCase)
         );

@@ -101,7 +101,7 @@ public static class PeerLocator
     public static MemberConfig? GetAddress(ClusterConfig cluster, MemberConfig named, PeerReading peer)
     {
         return
-            MemberUrl.ParseAddress($"{named.Url.Scheme}://{GetHost(peer)}:{named.Url.Port}", out _) is { } url
+            MemberUrl.ParseAddress($"{named.Url.Scheme}://{GetHost(peer)}:{named.Url.Port}").Result is { } url
             && cluster.CanReach(url)
             && cluster.Members.All(member => MemberUrl.FormatAddress(member.Url) != url.Address)
             ? new(url.Label, url.Url)

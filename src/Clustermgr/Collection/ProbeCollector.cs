@@ -236,7 +236,7 @@ public sealed class ProbeCollector(
     private async Task<ProbeResult?> ProbeAsync(HostRecord host, DateTimeOffset now, CancellationToken ct)
     {
         _probedAt[host.Url] = now;
-        return MemberUrl.ParseAddress(host.Url, out _) is { } address && cluster.CanReach(address)
+        return MemberUrl.ParseAddress(host.Url).Result is { } address && cluster.CanReach(address)
             ? await client.ProbeAsync(
                 address.Url,
                 listsDisks: host.IsBlobnode && !(now - host.Probes.RejectedAt < RetryRejectedAfter),

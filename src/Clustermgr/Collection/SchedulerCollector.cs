@@ -236,7 +236,7 @@ public sealed class SchedulerCollector(
             .SelectMany(idc => idc.Take(Thresholds.MaxPolledHosts));
         foreach (var host in registered.Hosts.Intersect(selected))
         {
-            if (MemberUrl.ParseAddress(host.Host, out _) is not { } address)
+            if (MemberUrl.ParseAddress(host.Host).Result is not { } address)
             {
                 reason = "no registered scheduler has a valid address";
             }

@@ -23,8 +23,7 @@ public sealed record MemberSource(string Scheme, string Name, int? Port, string 
 
     public static bool IsMatch(string text) => text.StartsWith(AddressPrefix, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Returns null on failure, with an error text to append to the name of the setting.</summary>
-    public static MemberSource? Parse(string text, out string error)
+    public static Parsed<MemberSource> Parse(string text)
     {
         var services = text.StartsWith(SrvPrefix, StringComparison.OrdinalIgnoreCase);
         var url = text[(services ? SrvPrefix : AddressPrefix).Length..];
@@ -32,28 +31,24 @@ public sealed record MemberSource(string Scheme, string Name, int? Port, string 
         var name = url[start..end];
         if (services && name.Contains(':'))
         {
-            error = $"{Quoted.From(text)} has a port; the SRV records provide the ports, so omit it";
-            return null;
+            return new Invalid($"{Quoted.From(text)} has a port; the SRV records provide the ports, so omit it");
         }
         // The URL parser accepts neither a host such as _cm._tcp nor a missing port, so both are replaced.
         var host = services
             ? $"{name.TrimStart('_').Replace("._", ".", StringComparison.Ordinal)}:{DefaultPort}"
             : name;
-        if (MemberUrl.Parse(url[..start] + host + url[end..], out error) is not { } parsed)
-        {
-            return null;
-        }
-        if (IPAddress.TryParse(parsed.Url.DnsSafeHost, out _))
-        {
-            error = $"{Quoted.From(text)} has an address where a DNS name belongs; write it without dns+";
-            return null;
-        }
-        return new(
-            parsed.Url.Scheme,
-            services ? name.ToLowerInvariant() : parsed.Url.IdnHost,
-            services ? null : parsed.Url.Port,
-            parsed.Url.AbsolutePath.TrimEnd('/')
-        );
+        return MemberUrl
+            .Parse(url[..start] + host + url[end..])
+            .Then<MemberSource>(parsed =>
+                IPAddress.TryParse(parsed.Url.DnsSafeHost, out _)
+                    ? new Invalid($"{Quoted.From(text)} has an address where a DNS name belongs; write it without dns+")
+                    : new MemberSource(
+                        parsed.Url.Scheme,
+                        services ? name.ToLowerInvariant() : parsed.Url.IdnHost,
+                        services ? null : parsed.Url.Port,
+                        parsed.Url.AbsolutePath.TrimEnd('/')
+                    )
+            );
     }
 
     public override string ToString() =>
@@ -62,7 +57,7 @@ public sealed record MemberSource(string Scheme, string Name, int? Port, string 
     /// <summary>Creates a member from an IP address or an SRV target. Returns null if DNS returned an invalid host or
     /// port.</summary>
     public MemberConfig? CreateMember(string host, int port) =>
-        MemberUrl.Parse($"{Scheme}://{(host.Contains(':') ? $"[{host}]" : host)}:{port}{Path}", out _) is { } url
+        MemberUrl.Parse($"{Scheme}://{(host.Contains(':') ? $"[{host}]" : host)}:{port}{Path}").Result is { } url
             ? new(url.Label, url.Url)
             : null;
 

@@ -32,30 +32,24 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
     private static readonly UsualPort ClustermgrPort = new(9998, "clustermgr listens");
     private static readonly UsualPort SchedulerPort = new(9800, "schedulers listen");
 
-    /// <summary>Returns null on failure, with an error text to append to the name of the setting.</summary>
-    public static MemberUrl? Parse(string text, out string error) =>
-        Parse(text, withPath: true, ClustermgrPort, out error);
+    public static Parsed<MemberUrl> Parse(string text) => Parse(text, withPath: true, ClustermgrPort);
 
-    /// <summary>Like <see cref="Parse(string, out string)"/>, but rejects a path. Used for proxies, and for addresses
-    /// that members report.</summary>
-    public static MemberUrl? ParseAddress(string text, out string error) =>
-        Parse(text, withPath: false, ClustermgrPort, out error);
+    /// <summary>Rejects a path. Used for proxies, and for addresses that members report.</summary>
+    public static Parsed<MemberUrl> ParseAddress(string text) => Parse(text, withPath: false, ClustermgrPort);
 
-    public static MemberUrl? ParseScheduler(string text, out string error) =>
-        Parse(text, withPath: false, SchedulerPort, out error);
+    public static Parsed<MemberUrl> ParseScheduler(string text) => Parse(text, withPath: false, SchedulerPort);
 
-    private static MemberUrl? Parse(string text, bool withPath, UsualPort usual, out string error)
+    private static Parsed<MemberUrl> Parse(string text, bool withPath, UsualPort usual)
     {
-        error = Validate(text, usual.Number);
-        if (error.Length > 0)
+        if (Validate(text, usual.Number) is { Length: > 0 } reason)
         {
-            return null;
+            return new Invalid(reason);
         }
         var scheme = text[..text.IndexOf("://", StringComparison.Ordinal)].ToLowerInvariant();
         var rest = text[(scheme.Length + 3)..].TrimEnd('/');
         var authority = Authority(rest);
         var path = rest[authority.Length..];
-        error =
+        var error =
             scheme is not ("http" or "https")
                 ? $"{Quoted.From(text)} has the scheme {Quoted.From(scheme)}; only http and https are supported"
             : (path.Length > 0 && !withPath) || path.AsSpan().ContainsAny("?#\\") || ApiPaths.Any(path.EndsWith)
@@ -65,7 +59,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
                 ? $"has the path {Quoted.From(path)}; where a proxy has a member below a path, write "
                     + $"{Quoted.From($"{GetRoot()}/node-1")}, of letters, digits and -._~"
             : "";
-        return error.Length > 0 ? null : ParseAuthority(scheme, authority, path, usual, out error);
+        return error.Length > 0 ? new Invalid(error) : ParseAuthority(scheme, authority, path, usual);
 
         string GetRoot() => $"{scheme}://{WithPort(authority, usual.Number)}";
     }
@@ -124,13 +118,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         return end < 0 ? text : text[..end];
     }
 
-    private static MemberUrl? ParseAuthority(
-        string scheme,
-        string authority,
-        string path,
-        UsualPort usual,
-        out string error
-    )
+    private static Parsed<MemberUrl> ParseAuthority(string scheme, string authority, string path, UsualPort usual)
     {
         var colon = authority.LastIndexOf(':');
         var hasPort = colon > authority.LastIndexOf(']');
@@ -142,7 +130,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
         }
         var port = 0;
         Uri? url = null;
-        error =
+        var error =
             host.Length == 0 ? $"{Quote()} has no host; write {scheme}://host:{usual.Number}"
             : host.Contains(':') && host[0] != '['
                 ? $"{Quoted.From(authority)} has an IPv6 address without brackets; write "
@@ -158,7 +146,7 @@ public sealed record MemberUrl(Uri Url, string Label, string Address)
                 ? $"{Quote()} is a wildcard listen address; use the member's own address"
             : scheme == "https" && OpenSsl.IsMissing ? $"{Quote()} {OpenSsl.Hint}"
             : "";
-        return error.Length > 0 ? null : new MemberUrl(url!, $"{host}:{port}{path}", FormatAddress(url!));
+        return error.Length > 0 ? new Invalid(error) : new MemberUrl(url!, $"{host}:{port}{path}", FormatAddress(url!));
 
         string Quote() => Quoted.From($"{scheme}://{authority}");
     }

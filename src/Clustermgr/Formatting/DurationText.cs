@@ -18,17 +18,11 @@ public static partial class DurationText
 
     private static string OutOfBounds => $" is out of bounds; it must be from {Format(Min)} to {Format(Max)}";
 
-    /// <summary>On failure, returns null and an error phrased to follow the name of the setting.</summary>
-    public static TimeSpan? Parse(string text, out string error)
-    {
-        var milliseconds = Milliseconds(text);
-        error =
-            milliseconds is null ? Quoted.From(text) + DescribeError(text)
-            : milliseconds < Min.TotalMilliseconds || milliseconds > Max.TotalMilliseconds
-                ? Quoted.From(text) + OutOfBounds
-            : "";
-        return error.Length > 0 ? null : TimeSpan.FromMilliseconds(milliseconds!.Value);
-    }
+    public static Parsed<TimeSpan?> Parse(string text) =>
+        Milliseconds(text) is not { } milliseconds ? new Invalid(Quoted.From(text) + DescribeError(text))
+        : milliseconds < Min.TotalMilliseconds || milliseconds > Max.TotalMilliseconds
+            ? new Invalid(Quoted.From(text) + OutOfBounds)
+        : TimeSpan.FromMilliseconds(milliseconds);
 
     /// <summary>Accepts every duration of Prometheus and Alertmanager, including a bare 0.</summary>
     public static TimeSpan? ParseUnbounded(string text) =>

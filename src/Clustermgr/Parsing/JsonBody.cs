@@ -1,4 +1,5 @@
 using System.Text.Unicode;
+using Clustermgr.Formatting;
 
 namespace Clustermgr.Parsing;
 
@@ -13,36 +14,31 @@ internal static class JsonBody
     /// <summary>clustermgr's responses nest only four levels deep, so much deeper JSON is rejected.</summary>
     private static readonly JsonDocumentOptions Options = new() { MaxDepth = 16 };
 
-    public static T? Parse<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T?> read, out string reason)
+    public static Parsed<T> Parse<T>(ReadOnlyMemory<byte> utf8, Func<JsonElement, T?> read)
         where T : class
     {
-        reason =
+        var reason =
             utf8.Span.StartsWith("\uFEFF"u8) ? "the body begins with a byte order mark"
             : !Utf8.IsValid(utf8.Span) ? "the body is not UTF-8"
-            : FitsHeap(utf8.Span) ? ""
+            : FitsHeap(utf8.Span) ? null
             : TooLargeForHeap;
-        if (reason.Length > 0)
+        if (reason is not null)
         {
-            return null;
+            return new Invalid(reason);
         }
         try
         {
             using var json = JsonDocument.Parse(utf8, Options);
-            return read(json.RootElement);
+            return read(json.RootElement)!;
         }
-        catch (InvalidBodyException e)
+        catch (Exception e) when (e is InvalidBodyException or JsonException)
         {
-            reason = e.Message;
-        }
-        catch (JsonException e)
-        {
-            reason = $"not JSON: {e.Message}";
+            return new Invalid(e is JsonException ? $"not JSON: {e.Message}" : e.Message);
         }
         catch (InvalidOperationException)
         {
-            reason = "a string holds half of a surrogate pair"; // the only cause once value types are checked
+            return new Invalid("a string holds half of a surrogate pair"); // the only cause once types are checked
         }
-        return null;
     }
 
     /// <summary>Reads JSON with a fixed structure. Returns null if the JSON is invalid or does not match.</summary>
@@ -72,15 +68,12 @@ internal static class JsonBody
     }
 
     /// <summary>Parses a JSON object, and records its missing and unknown fields in the log.</summary>
-    public static T? Parse<T>(ReadOnlyMemory<byte> utf8, SchemaLog log, Func<JsonFields, T?> read, out string reason)
+    public static Parsed<T> Parse<T>(ReadOnlyMemory<byte> utf8, SchemaLog log, Func<JsonFields, T?> read)
         where T : class =>
-        Parse(
-            utf8,
-            json =>
-                json.ValueKind == JsonValueKind.Object
-                    ? new JsonFields(json, "", log).ReadWith(read)
-                    : throw new InvalidBodyException("the body is not an object"),
-            out reason
+        Parse(utf8, json =>
+            json.ValueKind == JsonValueKind.Object
+                ? new JsonFields(json, "", log).ReadWith(read)
+                : throw new InvalidBodyException("the body is not an object")
         );
 
     /// <summary>Finds the text of each row of an array in the root object, without parsing the rows. Returns null if

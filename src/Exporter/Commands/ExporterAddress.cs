@@ -22,35 +22,24 @@ internal sealed record ExporterAddress(Uri Url, string? Socket, Login? Login = n
     /// <summary>Whether nobody has named this exporter. It may watch other clusters under the same names.</summary>
     public bool IsGuessed { get; init; }
 
-    public static ExporterAddress? Parse(string text, out string error)
+    public static Parsed<ExporterAddress> Parse(string text)
     {
         var socket = text.StartsWith(Unix, StringComparison.Ordinal) ? text[Unix.Length..] : null;
-        var address = socket is null ? text : "http://localhost";
-        error = "";
-        if (WebUrl.Parse(address.TrimEnd('/') + "/") is not { } url)
-        {
-            error = $"{Quoted.From(text)} is not an http or https URL; write one such as {DefaultUrl}";
-            return null;
-        }
-        if (url.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing)
-        {
-            error = $"{Quoted.From(text)} {OpenSsl.Hint}";
-            return null;
-        }
-        return new(url, socket);
+        return WebUrl.Parse((socket is null ? text : "http://localhost").TrimEnd('/') + "/") is not { } url
+                ? new Invalid($"{Quoted.From(text)} is not an http or https URL; write one such as {DefaultUrl}")
+            : url.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing ? new Invalid($"{Quoted.From(text)} {OpenSsl.Hint}")
+            : new ExporterAddress(url, socket);
     }
 
-    public static TlsOptions? ReadAuthority(string file, out string error)
+    public static Parsed<TlsOptions> ReadAuthority(string file)
     {
-        error = "";
         try
         {
             return TlsOptions.Load(new(file, null, null, null, false));
         }
         catch (InvalidDataException e)
         {
-            error = e.Message;
-            return null;
+            return new Invalid(e.Message);
         }
     }
 

@@ -64,7 +64,7 @@ internal sealed class ExporterFlags(
         }
 
         var address = values.Read<ExporterAddress>(_url, ExporterAddress.Parse)
-            ?? (fallback is null ? null : ExporterAddress.Parse(fallback.AbsoluteUri, out _));
+            ?? (fallback is null ? null : ExporterAddress.Parse(fallback.AbsoluteUri).Result);
         return address is null ? null : address with { Login = login, Tls = trusted, Tenant = tenant };
     }
 
@@ -78,10 +78,8 @@ internal sealed class ExporterFlags(
             select $" {option.Name}={ShellText.Quote(given.Text)}"
         );
 
-    private static string? ParseTenant(string text, out string error)
-    {
-        var isValid = text.All(letter => letter is > ' ' and <= '~');
-        error = isValid ? "" : $"{Quoted.From(text)} has a character that a tenant cannot have";
-        return isValid ? text : null;
-    }
+    private static Parsed<string> ParseTenant(string text) =>
+        text.All(letter => letter is > ' ' and <= '~')
+            ? text
+            : new Invalid($"{Quoted.From(text)} has a character that a tenant cannot have");
 }

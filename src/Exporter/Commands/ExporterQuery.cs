@@ -86,7 +86,7 @@ internal sealed class ExporterQuery(ExporterAddress? exporter, AdminSession sess
         {
             return configured;
         }
-        var url = MemberUrl.ParseAddress($"{cluster.Members[0].Url.Scheme}://{member.Address}", out _);
+        var url = MemberUrl.ParseAddress($"{cluster.Members[0].Url.Scheme}://{member.Address}").Result;
         return url is not null && cluster.CanReach(url) ? new(member.Name, url.Url) : null;
     }
 }

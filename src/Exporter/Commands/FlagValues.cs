@@ -114,20 +114,20 @@ internal sealed class FlagValues(
 
     /// <summary>Parses a flag's value, and adds an error if it is invalid. Returns null if the flag is not
     /// set.</summary>
-    public T? Read<T>(Option<string> option, FlagParser<T> parse) =>
+    public T? Read<T>(Option<string> option, Func<string, Parsed<T>> parse) =>
         Text(option) is { } given ? Read(given, parse) : default;
 
-    public ImmutableArray<T> ReadAll<T>(Option<string[]> option, FlagParser<T> parse) =>
+    public ImmutableArray<T> ReadAll<T>(Option<string[]> option, Func<string, Parsed<T>> parse) =>
         [.. Texts(option).Select(given => Read(given, parse)).OfType<T>()];
 
-    private T? Read<T>(FlagValue given, FlagParser<T> parse)
+    public T? Read<T>(FlagValue given, Func<string, Parsed<T>> parse)
     {
-        var value = parse(given.Text, out var error);
-        if (error.Length > 0)
+        var parsed = parse(given.Text);
+        if (parsed is Invalid(var reason))
         {
-            Errors.Add($"{given.Origin} {error}");
+            Errors.Add($"{given.Origin} {reason}");
         }
-        return value;
+        return parsed.Result;
     }
 
     /// <summary>Returns the flag's value, or null if it is not set. A value that is not allowed adds an error and
@@ -173,6 +173,3 @@ internal sealed class FlagValues(
         return null;
     }
 }
-
-/// <param name="error">The error text to print after the flag's name; empty on success.</param>
-internal delegate T? FlagParser<T>(string text, out string error);

@@ -1,4 +1,5 @@
 using Clustermgr.Configuration;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Access;
 
 namespace ClustermgrExporter.Configuration;
@@ -19,8 +20,8 @@ internal static class AccessReader
         );
     }
 
-    private static object? Parse(string text, out string error) =>
+    private static Parsed<object> Parse(string text) =>
         MemberSource.IsMatch(text)
-            ? MemberSource.Parse(text, out error)
-            : CanaryReader.ParseAddress(text, out error)?.Url;
+            ? MemberSource.Parse(text).Then<object>(source => source)
+            : CanaryReader.ParseAddress(text).Then<object>(address => address.Url);
 }

@@ -56,13 +56,12 @@ internal sealed partial class AlertingReader(ConfigContext context)
     [GeneratedRegex(@"\$\$|\$\{(?<name>[A-Za-z_]\w*)\}|\$(?<name>[A-Za-z_]\w*)")]
     private static partial Regex Variable();
 
-    private static bool? ParseIsAlways(string when, out string error)
-    {
-        error = when is "unscraped" or "always"
-            ? ""
-            : $"is {Quoted.From(when)}; write unscraped, to send only while the exporter is not scraped, or always";
-        return when == "always";
-    }
+    private static Parsed<bool?> ParseIsAlways(string when) =>
+        when is "unscraped" or "always"
+            ? when == "always"
+            : new Invalid(
+                $"is {Quoted.From(when)}; write unscraped, to send only while the exporter is not scraped, or always"
+            );
 
     private ImmutableArray<AlertmanagerConfig> ReadAlertmanagers(ConfigSection section)
     {

@@ -48,16 +48,11 @@ internal static class CanaryReader
         };
     }
 
-    public static CanaryAddress? ParseAddress(string text, out string error)
-    {
-        var url = WebUrl.ParsePlain(text);
-        error =
-            url is not { AbsolutePath: "/" }
-                ? $"{Quoted.From(text)} is not http(s)://host:port; write one such as {Example}"
-            : url.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing ? OpenSsl.Hint
-            : "";
-        return error.Length > 0 ? null : new(url!);
-    }
+    public static Parsed<CanaryAddress> ParseAddress(string text) =>
+        WebUrl.ParsePlain(text) is not { AbsolutePath: "/" } url
+            ? new Invalid($"{Quoted.From(text)} is not http(s)://host:port; write one such as {Example}")
+        : url.Scheme == Uri.UriSchemeHttps && OpenSsl.IsMissing ? new Invalid(OpenSsl.Hint)
+        : new CanaryAddress(url);
 
     private static TimeSpan? ReadInterval(ConfigSection section)
     {
@@ -72,6 +67,5 @@ internal static class CanaryReader
         return interval;
     }
 
-    private static int? ParseSize(string text, out string error) =>
-        ByteSizeText.Parse(text, MinSize, MaxSize, out error);
+    private static Parsed<int?> ParseSize(string text) => ByteSizeText.Parse(text, MinSize, MaxSize);
 }

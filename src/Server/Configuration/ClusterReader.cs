@@ -72,7 +72,7 @@ internal sealed class ClusterReader(ConfigContext context, NameRegistry usedName
     public static bool IsPrintable(string text) =>
         text.EnumerateRunes().All(rune => Quoted.IsPrintable(rune) || rune.Value is 0x200C or 0x200D);
 
-    private static Uri? ParseScheduler(string text, out string error) => MemberUrl.ParseScheduler(text, out error)?.Url;
+    private static Parsed<Uri> ParseScheduler(string text) => MemberUrl.ParseScheduler(text).Then<Uri>(url => url.Url);
 
     private string? ReadName(ConfigSection section)
     {

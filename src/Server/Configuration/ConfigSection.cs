@@ -2,9 +2,6 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 
-/// <param name="error">Why the text is invalid, worded to follow the setting's name; empty on success.</param>
-internal delegate T? SettingParser<T>(string text, out string error);
-
 /// <summary>One YAML mapping of the configuration, with its path for messages, such as clusters[0].auth. Command-line
 /// flags are read through this class too; messages then name the flag. Keys that no reader queries are reported as
 /// unknown, so readers must query all their keys, even after an error.</summary>
@@ -116,71 +113,61 @@ internal sealed class ConfigSection(YamlNode map, string path, ConfigProblems pr
         : entry.Value.Line;
 
     /// <summary>Parses the value of a key and reports any error. Returns the default if the key is absent.</summary>
-    public T? Parse<T>(string key, SettingParser<T> parse) =>
+    public T? Parse<T>(string key, Func<string, Parsed<T>> parse) =>
         Node(key) is { } node ? Parse(node, GetPath(key), parse) : default;
 
     /// <summary>Parses each value of a list. An empty result is always the shared empty array, because ImmutableArray
     /// compares by reference.</summary>
-    public ImmutableArray<T> ParseEach<T>(string key, SettingParser<T> parse)
+    public ImmutableArray<T> ParseEach<T>(string key, Func<string, Parsed<T>> parse)
         where T : class
     {
         var parsed = (List(key) ?? []).Select((node, i) => Parse(node, $"{GetPath(key)}[{i}]", parse)).OfType<T>();
         return parsed.ToList() is { Count: > 0 } all ? [.. all] : [];
     }
 
-    private T? Parse<T>(YamlNode node, string name, SettingParser<T> parse)
+    private T? Parse<T>(YamlNode node, string name, Func<string, Parsed<T>> parse)
     {
         if (ReadText(node, name) is not { } text)
         {
             return default;
         }
-        var value = parse(text, out var error);
-        problems.Report(node.Line, name, error);
-        return value;
+        var parsed = parse(text);
+        problems.Report(node.Line, name, parsed.Error);
+        return parsed.Result;
     }
 
     /// <summary>Reads an http or https URL. Returns null if the key is absent or the URL is invalid.</summary>
     /// <param name="secret">Hides the value in messages, for URLs whose path may be a password.</param>
-    public Uri? HttpUrl(string key, string example, bool secret = false) =>
-        Parse(key, (string text, out string error) =>
-        {
-            var url = text.Contains('@') ? null : WebUrl.Parse(text);
-            var shown = secret ? "" : $"{Quoted.From(text)} ";
-            error =
-                url is not null ? ""
-                : text.Contains('@') ? "holds user information (an @), which is shown to people; remove it"
-                : $"{shown}is not an http or https URL; write one such as {example}";
-            return url;
-        });
+    public Uri? HttpUrl(string key, string example, bool secret = false) => Parse<Uri>(key, text => text.Contains('@')
+                ? new Invalid("holds user information (an @), which is shown to people; remove it")
+            : WebUrl.Parse(text) is { } url ? url
+            : new Invalid(
+                $"{(secret ? "" : $"{Quoted.From(text)} ")}is not an http or https URL; write one such as {example}"
+            ));
 
     /// <param name="advice">The error text that follows an invalid value.</param>
-    public int? Number(string key, int min, int max, string advice) => Parse<int?>(key, (text, out error) =>
-        {
-            var isValid =
-                int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                && number >= min
-                && number <= max;
-            error = isValid ? "" : $"{Quoted.From(text)} {advice}";
-            return number;
-        });
+    public int? Number(string key, int min, int max, string advice) =>
+        Parse<int?>(key, text =>
+            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            && number >= min
+            && number <= max
+                ? number
+                : new Invalid($"{Quoted.From(text)} {advice}")
+        );
 
-    public TimeSpan? Duration(string key) => Parse<TimeSpan?>(key, DurationText.Parse);
+    public TimeSpan? Duration(string key) => Parse(key, DurationText.Parse);
 
     /// <summary>Reads a duration that may also be 0, which disables the feature.</summary>
-    public TimeSpan? DurationOrOff(string key) => Parse<TimeSpan?>(key, static (string text, out string error) =>
-        {
-            error = "";
-            return IsZero(text) ? TimeSpan.Zero : DurationText.Parse(text, out error);
-        });
+    public TimeSpan? DurationOrOff(string key) =>
+        Parse(key, text => IsZero(text) ? TimeSpan.Zero : DurationText.Parse(text));
 
     public static bool IsZero(string text) => text == "0" || DurationText.ParseUnbounded(text) == TimeSpan.Zero;
 
-    public bool? Flag(string key) => Parse<bool?>(key, static (string text, out string error) =>
-        {
-            // bool.TryParse ignores case, so it accepts YAML's true, True and TRUE.
-            error = bool.TryParse(text, out var flag) ? "" : $"is {Quoted.From(text)}; write true or false";
-            return flag;
-        });
+    /// <summary>Ignores case, so it accepts YAML's true, True and TRUE.</summary>
+    public bool? Flag(string key) =>
+        Parse<bool?>(key, text =>
+            bool.TryParse(text, out var flag) ? flag : new Invalid($"is {Quoted.From(text)}; write true or false")
+        );
 
     public string? Name(string key)
     {

@@ -28,14 +28,13 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
         : Any ? $":{Port}"
         : string.Join(" and ", EndPoints);
 
-    /// <summary>Parses :19998, 127.0.0.1:0, [::1]:19998, host:19998 or unix:/run/exporter.sock. Returns null and sets
-    /// the error if the text is invalid.</summary>
+    /// <summary>Parses :19998, 127.0.0.1:0, [::1]:19998, host:19998 or unix:/run/exporter.sock.</summary>
     /// <param name="resolve">Resolves a host name; throws <see cref="SocketException"/> on failure.</param>
-    public static ListenAddress? Parse(string text, Func<string, IPAddress[]> resolve, out string error)
+    public static Parsed<ListenAddress> Parse(string text, Func<string, IPAddress[]> resolve)
     {
         if (text.StartsWith(Unix, StringComparison.Ordinal))
         {
-            return ParseSocket(text[Unix.Length..], out error);
+            return ParseSocket(text[Unix.Length..]);
         }
         var colon = text.LastIndexOf(':');
         var (host, digits) = colon < 0 ? (text, "") : (text[..colon], text[(colon + 1)..]);
@@ -50,15 +49,14 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
                 ? "has an IPv6 address without brackets; write [::1]:19998"
             : isPort ? ""
             : $"has the port {Quoted.From(digits)}; a port is a number from 0 to 65535";
-        error = reason.Length > 0 ? $"{Quoted.From(text)} {reason}" : "";
-        return reason.Length > 0 ? null
+        return reason.Length > 0 ? new Invalid($"{Quoted.From(text)} {reason}")
             : host.Length == 0 ? new ListenAddress([], port)
-            : ParseHost(host, port, resolve, out error);
+            : ParseHost(host, port, resolve);
     }
 
-    private static ListenAddress? ParseSocket(string path, out string error)
+    private static Parsed<ListenAddress> ParseSocket(string path)
     {
-        error =
+        var error =
             !path.StartsWith('/')
                 ? $"{Quoted.From(path)} is not an absolute path; write one such as unix:/run/clustermgr-exporter.sock"
             : Encoding.UTF8.GetByteCount(path) > MaxSocketPathBytes
@@ -66,12 +64,11 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
             : !Directory.Exists(Path.GetDirectoryName(path))
                 ? $"{Quoted.From(path)} is in a directory that does not exist; create it first"
             : "";
-        return error.Length > 0 ? null : new ListenAddress([], 0) { SocketPath = path };
+        return error.Length > 0 ? new Invalid(error) : new ListenAddress([], 0) { SocketPath = path };
     }
 
-    private static ListenAddress? ParseHost(string host, int port, Func<string, IPAddress[]> resolve, out string error)
+    private static Parsed<ListenAddress> ParseHost(string host, int port, Func<string, IPAddress[]> resolve)
     {
-        error = "";
         if (IsAddress(host, out var ip))
         {
             return new ListenAddress([new(ip, port)], port);
@@ -93,8 +90,9 @@ internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int P
             }
         }
 
-        error = $"{Quoted.From(host)} is not an address of this machine; write an address, or :{port} for every one";
-        return null;
+        return new Invalid(
+            $"{Quoted.From(host)} is not an address of this machine; write an address, or :{port} for every one"
+        );
     }
 
     // Require the canonical IPv4 form, because IPAddress.TryParse also accepts "1" as 0.0.0.1 and "010" as octal.

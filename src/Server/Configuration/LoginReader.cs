@@ -60,11 +60,10 @@ internal static partial class LoginReader
         }
         return new(proxy.Url, login);
 
-        MemberUrl? Parse(string text, out string error)
-        {
-            error = $"holds a login (an @); give it by {loginKey}: {{ username: NAME, password_file: FILE }}";
-            return text.Contains('@', StringComparison.Ordinal) ? null : MemberUrl.ParseAddress(text, out error);
-        }
+        Parsed<MemberUrl> Parse(string text) =>
+            text.Contains('@', StringComparison.Ordinal)
+                ? new Invalid($"holds a login (an @); give it by {loginKey}: {{ username: NAME, password_file: FILE }}")
+                : MemberUrl.ParseAddress(text);
     }
 
     public static ImmutableArray<(string Name, Secret Value)> ReadHeaders(ConfigSection server, ConfigContext context)
@@ -94,10 +93,10 @@ internal static partial class LoginReader
         }
         return headers.ToImmutable();
 
-        Secret? ReadFile(string path, out string error)
+        Parsed<Secret> ReadFile(string path)
         {
-            (var secret, error, _) = SecretSource.FromFile(path, context.Folder);
-            return secret;
+            var (secret, error, _) = SecretSource.FromFile(path, context.Folder);
+            return secret is null ? new Invalid(error) : secret;
         }
     }
 

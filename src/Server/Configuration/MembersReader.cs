@@ -75,18 +75,16 @@ internal sealed class MembersReader(ConfigSection cluster, NameRegistry usedName
             return;
         }
         var position = new ConfigPosition(cluster.Problems.Source, givenPath, given.Line);
-        string error;
-        if (MemberSource.IsMatch(text))
+        var parsed = MemberSource.IsMatch(text) ? MemberSource.Parse(text).Value : MemberUrl.Parse(text).Value;
+        var error = (parsed as Invalid)?.Reason ?? "";
+        if (parsed is MemberSource source)
         {
-            if (MemberSource.Parse(text, out error) is { } source)
-            {
-                error = name is null
-                    ? Claim($"{source}", position)
-                    : $"{source} can resolve to several members, so it cannot have a name; remove the name";
-                _sources.Add(source);
-            }
+            error = name is null
+                ? Claim($"{source}", position)
+                : $"{source} can resolve to several members, so it cannot have a name; remove the name";
+            _sources.Add(source);
         }
-        else if (MemberUrl.Parse(text, out error) is { } url && (error = Claim(url.Address, position)).Length == 0)
+        else if (parsed is MemberUrl url && (error = Claim(url.Address, position)).Length == 0)
         {
             var label = name ?? GetLabel(url);
             if (!_labels.TryAdd(label, path))

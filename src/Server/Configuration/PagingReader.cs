@@ -47,12 +47,9 @@ internal static class PagingReader
         where delay is not null
         select KeyValuePair.Create(trigger, delay.Value);
 
-    private static double? ParsePercent(string text, out string error)
-    {
-        var isValid =
-            double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
-            && percent is >= 1 and <= 100;
-        error = isValid ? "" : $"{Quoted.From(text)} must be a number from 1 to 100, such as 5 or 2.5";
-        return percent;
-    }
+    private static Parsed<double?> ParsePercent(string text) =>
+        double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
+        && percent is >= 1 and <= 100
+            ? percent
+            : new Invalid($"{Quoted.From(text)} must be a number from 1 to 100, such as 5 or 2.5");
 }

@@ -41,9 +41,7 @@ internal static class RootReader
             Paging = PagingReader.Read(top),
             Links = ReadLinks(top),
             RuleSettings = RulesReader.ReadSettings(top),
-            Rules = top.Parse("rules_file", (string path, out string error) =>
-                RulesReader.Read(path, context.Folder, out error)
-            ),
+            Rules = top.Parse("rules_file", path => RulesReader.Read(path, context.Folder)),
             PageSeverities = top.Has("page_severities") ? top.Texts("page_severities") : config.PageSeverities,
         };
         var alerting = new AlertingReader(context).Read(top);
@@ -86,21 +84,19 @@ internal static class RootReader
         return context.Problems.ToResult(config) with { Alerting = alerting };
     }
 
-    private static TimeSpan? ParseVolumeScanInterval(string text, out string error)
-    {
-        var interval = DurationText.ParseUnbounded(text);
-        var isValid = ConfigSection.IsZero(text) || interval is { TotalMinutes: >= 1, TotalHours: <= 24 };
-        error = isValid ? "" : $"{Quoted.From(text)} must be from 1m to 24h, such as 1h, or 0 for never";
-        return interval;
-    }
+    private static Parsed<TimeSpan?> ParseVolumeScanInterval(string text) =>
+        DurationText.ParseUnbounded(text)
+            is { } interval
+                and ({ Ticks: 0 } or { TotalMinutes: >= 1, TotalHours: <= 24 })
+            ? interval
+            : new Invalid($"{Quoted.From(text)} must be from 1m to 24h, such as 1h, or 0 for never");
 
-    private static IPEndPoint? ParseDnsServer(string text, out string error)
-    {
-        error = IPEndPoint.TryParse(text, out var server)
-            ? ""
-            : $"{Quoted.From(text)} is not an address; write one such as 10.0.0.53, 10.0.0.53:8600 or [fd00::53]:53";
-        return server?.Port == 0 ? new(server.Address, DnsPort) : server;
-    }
+    private static Parsed<IPEndPoint> ParseDnsServer(string text) =>
+        IPEndPoint.TryParse(text, out var server)
+            ? new IPEndPoint(server.Address, server.Port == 0 ? DnsPort : server.Port)
+            : new Invalid(
+                $"{Quoted.From(text)} is not an address; write one such as 10.0.0.53, 10.0.0.53:8600 or [fd00::53]:53"
+            );
 
     private static SiteLinks ReadLinks(ConfigSection top) =>
         top.Section("links") is { } links

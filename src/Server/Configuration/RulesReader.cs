@@ -7,12 +7,13 @@ internal static class RulesReader
 {
     public const int MaxBytes = 4 << 20;
 
-    public static RulesFile? Read(string path, string folder, out string error)
+    public static Parsed<RulesFile> Read(string path, string folder)
     {
         var full = Path.GetFullPath(Path.Combine(folder, path));
         var file = FileText.Read(full, MaxBytes);
-        error = file.Text is null ? $"{Quoted.From(path)}: {file.Problem}; restore it, or use the built-in rules" : "";
-        return file.Text is { } text ? new(full, text) : null;
+        return file.Text is { } text
+            ? new RulesFile(full, text)
+            : new Invalid($"{Quoted.From(path)}: {file.Problem}; restore it, or use the built-in rules");
     }
 
     public static RuleSettings ReadSettings(ConfigSection top)
@@ -42,7 +43,7 @@ internal static class RulesReader
     /// <summary>Replaces the configured rules file with the file given on the command line.</summary>
     public static ConfigResult Override(ConfigResult loaded, FlagValue path)
     {
-        var rules = Read(path.Text, "", out var error);
+        var (rules, error) = Read(path.Text, "");
         return loaded with
         {
             Config = rules is null || loaded.Config is not { } config ? null : config with { Rules = rules },

@@ -89,20 +89,16 @@ internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
         }
     }
 
-    private static ClientCertificates ParseClientAuthType(string text, out string error)
+    private static Parsed<ClientCertificates> ParseClientAuthType(string text)
     {
-        error = "";
-        if (text == "RequireClientCert") // the exporter-toolkit's former name for this mode
-        {
-            return ClientCertificates.RequireAnyClientCert;
-        }
         var names = Enum.GetNames<ClientCertificates>();
-        if (names.Contains(text))
+        return text switch
         {
-            return Enum.Parse<ClientCertificates>(text);
-        }
-        error = text.Length == 0 ? "" : $"is {Quoted.From(text)}{WordSuggestion.Hint(text, names)}";
-        return ClientCertificates.NoClientCert;
+            "" => ClientCertificates.NoClientCert,
+            "RequireClientCert" => ClientCertificates.RequireAnyClientCert, // the exporter-toolkit's former name
+            _ when names.Contains(text) => Enum.Parse<ClientCertificates>(text),
+            _ => new Invalid($"is {Quoted.From(text)}{WordSuggestion.Hint(text, names)}"),
+        };
     }
 
     private static void CheckClients(ConfigSection tls, ClientCertificates clients, string? ca)

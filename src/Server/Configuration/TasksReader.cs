@@ -28,9 +28,8 @@ internal static class TasksReader
         return wanted.ToImmutable();
     }
 
-    private static bool? ParseState(string text, out string error)
-    {
-        error = text is "enabled" or "disabled" ? "" : $"is {Quoted.From(text)}; write enabled or disabled";
-        return text == "enabled";
-    }
+    private static Parsed<bool?> ParseState(string text) =>
+        text is "enabled" or "disabled"
+            ? text == "enabled"
+            : new Invalid($"is {Quoted.From(text)}; write enabled or disabled");
 }

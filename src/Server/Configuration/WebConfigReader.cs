@@ -121,15 +121,12 @@ internal static class WebConfigReader
     }
 
     /// <summary>Parses 0, or a Go duration such as 1.5s or 1m30s.</summary>
-    private static TimeSpan? ParseInterval(string text, out string error)
-    {
-        var seconds = text == "0" ? 0 : GoDuration.ParseSeconds(text) ?? -1;
-        error = seconds is 0 or (>= 0.001 and <= 3600)
-            ? ""
-            : $"{Quoted.From(text)} is not a duration from 1ms to 1h; write one such as 1s or 100ms, or 0 for no "
-                + "limit";
-        return error.Length == 0 ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue;
-    }
+    private static Parsed<TimeSpan?> ParseInterval(string text) =>
+        (text == "0" ? 0 : GoDuration.ParseSeconds(text)) is { } seconds and (0 or (>= 0.001 and <= 3600))
+            ? TimeSpan.FromSeconds(seconds)
+            : new Invalid(
+                $"{Quoted.From(text)} is not a duration from 1ms to 1h; write one such as 1s or 100ms, or 0 for no limit"
+            );
 
     private static ImmutableDictionary<string, string> ReadUsers(ConfigSection top)
     {

@@ -22,21 +22,17 @@ internal static class ByteSizeText
         return string.Create(CultureInfo.InvariantCulture, $"{size:0.#} {Units[unit]}");
     }
 
-    /// <summary>Parses 8388608, 8192KiB or 8MiB. On failure, returns null and an error phrased to follow the name of
-    /// the setting.</summary>
-    public static int? Parse(string text, out string error) => Parse(text, MinBytes, MaxBytes, out error);
+    /// <summary>Parses 8388608, 8192KiB or 8MiB.</summary>
+    public static Parsed<int?> Parse(string text) => Parse(text, MinBytes, MaxBytes);
 
     /// <summary>Parses a size between the given limits in bytes, which must be multiples of 1 KiB.</summary>
-    public static int? Parse(string text, int min, int max, out string error)
+    public static Parsed<int?> Parse(string text, int min, int max)
     {
         var (suffix, shift) = Suffixes.First(unit => text.EndsWith(unit.Suffix, StringComparison.Ordinal));
-        var digits = text[..^suffix.Length];
-        error =
-            !long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                ? $"{Quoted.From(text)} is not a size; write bytes, KiB or MiB, such as 8388608 or 8MiB"
+        return !long.TryParse(text[..^suffix.Length], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                ? new Invalid($"{Quoted.From(text)} is not a size; write bytes, KiB or MiB, such as 8388608 or 8MiB")
             : number < min >> shift || number > max >> shift
-                ? $"{Quoted.From(text)} is out of bounds; it must be from {min >> 10}KiB to {max >> 20}MiB"
-            : "";
-        return error.Length > 0 ? null : (int)number << shift;
+                ? new Invalid($"{Quoted.From(text)} is out of bounds; it must be from {min >> 10}KiB to {max >> 20}MiB")
+            : (int)number << shift;
     }
 }

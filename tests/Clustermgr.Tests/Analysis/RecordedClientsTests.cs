@@ -120,7 +120,7 @@ public sealed class RecordedClientsTests
             var index = row.Member[^1] - '1';
             return row.Body is null
                 ? snapshot.Fails(index, Outcome.Refused, row.At)
-                : snapshot.Says(index, StatParser.Parse(row.Body, out _)!, row.At);
+                : snapshot.Says(index, StatParser.Parse(row.Body).Result!, row.At);
         }
         if (row.Body is null)
         {
@@ -128,7 +128,7 @@ public sealed class RecordedClientsTests
         }
         if (row.Path.StartsWith("/volume/list", StringComparison.Ordinal))
         {
-            var volumes = VolumeBatchParser.Parse(row.Body, out _)!;
+            var volumes = VolumeBatchParser.Parse(row.Body).Result!;
             return snapshot with
             {
                 CodeModes = new([new(CodeMode.Find("EC6P6"), 0, long.MaxValue)]),
@@ -137,7 +137,7 @@ public sealed class RecordedClientsTests
         }
         if (row.Path.EndsWith("=PROXY", StringComparison.Ordinal))
         {
-            var live = ServiceListParser.Parse(row.Body, out _)!;
+            var live = ServiceListParser.Parse(row.Body).Result!;
             return snapshot.Apply(ServiceRecord.Create(ServiceRecord.Proxy, live.Instances, live, at));
         }
         return snapshot;

@@ -39,7 +39,7 @@ public sealed class RecordedWritesTests
                 };
                 snapshot = body is null
                     ? snapshot.Fails(index, Outcome.Refused, at)
-                    : snapshot.Says(index, StatParser.Parse(Encoding.UTF8.GetBytes(body), out _)!, at);
+                    : snapshot.Says(index, StatParser.Parse(Encoding.UTF8.GetBytes(body)).Result!, at);
             }
             snapshots.Add(snapshot);
             var verdict = Track(snapshots).Clients.Writes!.Describe();

@@ -23,8 +23,11 @@ public sealed class ActiveVolumesTests
     {
         var utf8 = Encoding.UTF8.GetBytes(body);
 
-        Assert.Equal(expected, Describe(VolumeBatchParser.ParseOneByOne(utf8, out var reason)));
-        Assert.Equal(expected, Describe(VolumeBatchParser.ParseWithUnits(utf8, out var reasonOfWhole)));
+        var (batch, reason) = VolumeBatchParser.ParseOneByOne(utf8);
+        var (whole, reasonOfWhole) = VolumeBatchParser.ParseWithUnits(utf8);
+
+        Assert.Equal(expected, Describe(batch));
+        Assert.Equal(expected, Describe(whole));
         Assert.Equal(reasonOfWhole.Length > 0, reason.Length > 0);
     }
 

@@ -44,17 +44,17 @@ public sealed class HostileBodyTests : ClientTestBase
     [InlineData("{" + Raft + "},\"leader_host\":\"\\ud800\"}", "a string holds half of a surrogate pair")]
     public void MalformedStatBodyIsRejectedWithASpecificReason(string body, string reason)
     {
-        Assert.Null(StatParser.Parse(Encoding.UTF8.GetBytes(body), out var said));
+        var said = StatParser.Parse(Encoding.UTF8.GetBytes(body)).Error;
         Assert.StartsWith(reason, said, StringComparison.Ordinal);
     }
 
     [Fact]
     public void ByteOrderMarkAndInvalidUtf8AreRejectedWithAReason()
     {
-        Assert.Null(StatParser.Parse((byte[])[0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes(SmallStat)], out var mark));
+        var mark = StatParser.Parse((byte[])[0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes(SmallStat)]).Error;
         Assert.Equal("the body begins with a byte order mark", mark);
         byte[] broken = [.. "{\"x\":\""u8, 0xFF, .. "\","u8, .. Encoding.UTF8.GetBytes(SmallStat[1..])];
-        Assert.Null(StatParser.Parse(broken, out var utf8));
+        var utf8 = StatParser.Parse(broken).Error;
         Assert.Equal("the body is not UTF-8", utf8);
     }
 
@@ -63,22 +63,24 @@ public sealed class HostileBodyTests : ClientTestBase
     {
         var deep = new string('[', 100_000) + new string(']', 100_000);
         var body = Encoding.UTF8.GetBytes("{\"new\":" + deep + "," + SmallStat[1..]);
-        Assert.Null(StatParser.Parse(body, out var reason));
+        var (parsed, reason) = StatParser.Parse(body);
+        Assert.Null(parsed);
         Assert.StartsWith("not JSON: The maximum configured depth of 16 ", reason, StringComparison.Ordinal);
     }
 
     [Fact]
     public void ListIsDiscardedWhenOneRowLacksItsKey()
     {
-        var reading = StatParser.Parse(
-            Encoding.UTF8.GetBytes(
-                "{"
-                    + Raft
-                    + ",\"peers\":[{\"id\":7},{\"host\":\"x\"}]},"
-                    + "\"space_stat\":{\"disk_stat_infos\":[{\"idc\":\"a\"},7]}}"
-            ),
-            out _
-        );
+        var reading = StatParser
+            .Parse(
+                Encoding.UTF8.GetBytes(
+                    "{"
+                        + Raft
+                        + ",\"peers\":[{\"id\":7},{\"host\":\"x\"}]},"
+                        + "\"space_stat\":{\"disk_stat_infos\":[{\"idc\":\"a\"},7]}}"
+                )
+            )
+            .Result;
         Assert.Empty(reading!.Raft.Peers);
         Assert.Empty(reading.Blobnodes!.Idcs);
         var missing = reading.SchemaFindings.Where(f => f.Kind == SchemaFindingKind.MissingField).Select(f => f.Path);
@@ -89,16 +91,17 @@ public sealed class HostileBodyTests : ClientTestBase
     [Fact]
     public void RowsAreSortedAndSchemaFindingsAreDeduplicated()
     {
-        var reading = StatParser.Parse(
-            Encoding.UTF8.GetBytes(
-                "{"
-                    + Raft
-                    + ",\"peers\":[{\"id\":18446744073709551615},{\"id\":2},{\"id\":9}]},"
-                    + "\"space_stat\":{\"disk_stat_infos\":"
-                    + "[{\"idc\":\"z\"},{\"idc\":\"Z\"},{\"idc\":\"\"},{\"idc\":\"é\"}]}}"
-            ),
-            out _
-        )!;
+        var reading = StatParser
+            .Parse(
+                Encoding.UTF8.GetBytes(
+                    "{"
+                        + Raft
+                        + ",\"peers\":[{\"id\":18446744073709551615},{\"id\":2},{\"id\":9}]},"
+                        + "\"space_stat\":{\"disk_stat_infos\":"
+                        + "[{\"idc\":\"z\"},{\"idc\":\"Z\"},{\"idc\":\"\"},{\"idc\":\"é\"}]}}"
+                )
+            )
+            .Result!;
         Assert.Equal([2, 9, ulong.MaxValue], reading.Raft.Peers.Select(peer => peer.Id));
         Assert.Equal(["", "Z", "z", "é"], reading.Blobnodes!.Idcs.Select(idc => idc.Idc));
         Assert.Equal(reading.SchemaFindings.Distinct(), reading.SchemaFindings);
@@ -118,8 +121,8 @@ public sealed class HostileBodyTests : ClientTestBase
             + unknown
             + "}";
         var found = StatParser
-            .Parse(Encoding.UTF8.GetBytes(body), out _)!
-            .SchemaFindings.Where(f => f.Kind == SchemaFindingKind.UnknownField)
+            .Parse(Encoding.UTF8.GetBytes(body))
+            .Result!.SchemaFindings.Where(f => f.Kind == SchemaFindingKind.UnknownField)
             .Select(f => f.Path)
             .ToList();
         Assert.Equal(32, found.Count);
@@ -136,7 +139,7 @@ public sealed class HostileBodyTests : ClientTestBase
     {
         var rows = string.Join(",", Enumerable.Range(0, 300_000).Select(i => $"{{\"idc\":\"{i}\"}}"));
         var body = Encoding.UTF8.GetBytes("{" + Raft + "},\"space_stat\":{\"disk_stat_infos\":[" + rows + "]}}");
-        var reading = StatParser.Parse(body, out _);
+        var reading = StatParser.Parse(body).Result;
         Assert.Equal(
             (Thresholds.MaxIdcs, 300_000 - Thresholds.MaxIdcs),
             (reading?.Blobnodes?.Idcs.Length, reading?.Cuts)

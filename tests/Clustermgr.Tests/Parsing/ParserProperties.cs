@@ -121,10 +121,10 @@ public sealed partial class ParserProperties : ClientTestBase
         }
     }
 
-    private static T? AssertValueOrReason<T>(BodyParser<T> parse, byte[] bytes)
+    private static T? AssertValueOrReason<T>(Func<ReadOnlyMemory<byte>, Parsed<T>> parse, byte[] bytes)
         where T : class
     {
-        var value = parse(bytes, out var reason);
+        var (value, reason) = parse(bytes);
         Assert.Equal(value is null, reason.Length > 0);
         return value;
     }

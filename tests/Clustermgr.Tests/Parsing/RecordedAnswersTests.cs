@@ -10,7 +10,7 @@ public sealed class RecordedAnswersTests : ClientTestBase
         Assert.True(stats.Count > 250, $"only {stats.Count} recorded answers were found");
         foreach (var stat in stats)
         {
-            var reading = StatParser.Parse(stat.Utf8, out var reason);
+            var (reading, reason) = StatParser.Parse(stat.Utf8);
             Assert.True(reading is not null, $"{stat.File}: {reason}");
             Assert.Empty(reading.SchemaFindings);
         }
@@ -20,11 +20,11 @@ public sealed class RecordedAnswersTests : ClientTestBase
     public void ParsingAStatAllocatesAtMost8KiB()
     {
         var body = Bytes(Recorded.MasterStat);
-        StatParser.Parse(body, out _);
+        StatParser.Parse(body);
         var before = GC.GetAllocatedBytesForCurrentThread();
         for (var i = 0; i < 100; i++)
         {
-            StatParser.Parse(body, out _);
+            StatParser.Parse(body);
         }
         var bytesPerParse = (GC.GetAllocatedBytesForCurrentThread() - before) / 100;
         Assert.InRange(bytesPerParse, 1, 8192);
@@ -35,12 +35,12 @@ public sealed class RecordedAnswersTests : ClientTestBase
     [InlineData("v3.5-healthy.jsonl", Dialect.CamelCase)]
     [InlineData("v3.3-auth-leader-killed.jsonl", Dialect.CamelCase)]
     public void FieldNameDialectIsDetectedForEachVersion(string file, object dialect) =>
-        Assert.Equal(dialect, StatParser.Parse(Bytes(Recorded.LeaderStat(file)), out _)?.Dialect);
+        Assert.Equal(dialect, StatParser.Parse(Bytes(Recorded.LeaderStat(file))).Result?.Dialect);
 
     [Fact]
     public void StatSampleFromTheCubeFsDocumentationParsesWithoutSchemaFindings()
     {
-        var reading = StatParser.Parse(Bytes(Recorded.Documented), out var reason);
+        var (reading, reason) = StatParser.Parse(Bytes(Recorded.Documented));
         Assert.True(reading is not null, reason);
         Assert.Empty(reading.SchemaFindings);
         Assert.Null(reading.ReadOnly);
@@ -79,7 +79,7 @@ public sealed class RecordedAnswersTests : ClientTestBase
         Assert.Contains(lists, list => list.Body.Contains("\"status\":3", StringComparison.Ordinal));
         foreach (var list in lists)
         {
-            var page = DiskBatchParser.Parse(list.Utf8, out var reason);
+            var (page, reason) = DiskBatchParser.Parse(list.Utf8);
             Assert.True(page is not null, $"{list.File}: {reason}");
             var json = JsonNode.Parse(list.Body)!;
             Assert.Equal((ulong)json["marker"]!, page.Marker);
@@ -96,7 +96,7 @@ public sealed class RecordedAnswersTests : ClientTestBase
                     )),
                 page.Disks.Select(disk => disk with { CreatedAt = null, ChangedAt = null })
             );
-            var counted = DiskBatchParser.ParseWithChunks(list.Utf8, out reason);
+            (var counted, reason) = DiskBatchParser.ParseWithChunks(list.Utf8);
             Assert.True(counted is not null, $"{list.File}: {reason}");
             Assert.Equal(
                 json["disks"]!.AsArray().Select(disk => (long?)disk!["free_chunk_cnt"]),
@@ -111,9 +111,10 @@ public sealed class RecordedAnswersTests : ClientTestBase
     public void MissingChunkCountIsAnErrorOnlyWhenChunksAreNeeded()
     {
         var body = DiskWith("");
-        Assert.Null(DiskBatchParser.ParseWithChunks(body, out var reason));
+        var (parsed, reason) = DiskBatchParser.ParseWithChunks(body);
+        Assert.Null(parsed);
         Assert.Contains("disks[].free_chunk_cnt", reason, StringComparison.Ordinal);
-        Assert.NotNull(DiskBatchParser.Parse(body, out _));
+        Assert.NotNull(DiskBatchParser.Parse(body).Result);
     }
 
     [Theory]
@@ -122,9 +123,8 @@ public sealed class RecordedAnswersTests : ClientTestBase
     [InlineData("9223372036854775808")]
     public void InvalidFreeChunkCountIsParsedAsUnknown(string free)
     {
-        var page = DiskBatchParser.ParseWithChunks(
-            DiskWith($",\"free_chunk_cnt\":{free},\"used_chunk_cnt\":5"),
-            out var reason
+        var (page, reason) = DiskBatchParser.ParseWithChunks(
+            DiskWith($",\"free_chunk_cnt\":{free},\"used_chunk_cnt\":5")
         );
         Assert.Equal("", reason);
         var disk = Assert.Single(page!.Disks);
@@ -143,7 +143,7 @@ public sealed class RecordedAnswersTests : ClientTestBase
     {
         foreach (var list in Recorded.Answers("/service/list").Where(a => a.Status == 200))
         {
-            var page = ServiceListParser.Parse(list.Utf8, out var reason);
+            var (page, reason) = ServiceListParser.Parse(list.Utf8);
             Assert.True(page is not null, $"{list.File}: {reason}");
             var nodes = JsonNode.Parse(list.Body)!["nodes"]?.AsArray() ?? [];
             Assert.Equal(

@@ -54,7 +54,7 @@ public sealed class StatSchemaTests
         var text = new StringBuilder(whole).Append("\n\nWithout a field:");
         foreach (var path in Paths(full))
         {
-            var reading = StatParser.Parse(Encoding.UTF8.GetBytes(Without(full, path)), out var reason);
+            var (reading, reason) = StatParser.Parse(Encoding.UTF8.GetBytes(Without(full, path)));
             var changed = reading is null
                 ? [reason]
                 : Show(reading).Split('\n').Except(whole.Split('\n')).Select(line => line.Trim(' ', ','));
@@ -78,9 +78,9 @@ public sealed class StatSchemaTests
                     continue;
                 }
                 var body = With(Full, path, wrong);
-                if (StatParser.Parse(Encoding.UTF8.GetBytes(Without(Full, path)), out _) is null)
+                if (StatParser.Parse(Encoding.UTF8.GetBytes(Without(Full, path))).Result is null)
                 {
-                    Assert.Null(StatParser.Parse(Encoding.UTF8.GetBytes(body), out _));
+                    Assert.Null(StatParser.Parse(Encoding.UTF8.GetBytes(body)).Result);
                 }
                 else
                 {
@@ -107,7 +107,8 @@ public sealed class StatSchemaTests
     public void NegativeRaftCountInvalidatesTheResponse()
     {
         const string path = "raft_status.applying_length";
-        Assert.Null(StatParser.Parse(System.Text.Encoding.UTF8.GetBytes(With(Full, path, "-1")), out var reason));
+        var (parsed, reason) = StatParser.Parse(System.Text.Encoding.UTF8.GetBytes(With(Full, path, "-1")));
+        Assert.Null(parsed);
         Assert.Equal($"{path} is negative", reason);
     }
 
@@ -226,7 +227,7 @@ public sealed class StatSchemaTests
 
     private static StatReading Parse(string body)
     {
-        var reading = StatParser.Parse(Encoding.UTF8.GetBytes(body), out var reason);
+        var (reading, reason) = StatParser.Parse(Encoding.UTF8.GetBytes(body));
         Assert.True(reading is not null, reason + "\n" + body);
         return reading;
     }

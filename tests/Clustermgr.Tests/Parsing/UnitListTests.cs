@@ -10,5 +10,5 @@ public sealed class UnitListTests
     [InlineData("""{"volume_unit_infos":7}""", null)]
     [InlineData("""{"volume_unit_infos":[{"vuid":1}""", null)]
     public void UnitsAreCountedOnlyInACompleteList(string body, int? expected) =>
-        Assert.Equal(expected, UnitList.Parse(Encoding.UTF8.GetBytes(body), out _)?.Units.Length);
+        Assert.Equal(expected, UnitList.Parse(Encoding.UTF8.GetBytes(body)).Result?.Units.Length);
 }

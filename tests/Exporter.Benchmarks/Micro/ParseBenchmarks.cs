@@ -9,8 +9,8 @@ public class ParseBenchmarks
     private readonly byte[] _camel = PolledCluster.LeaderStat(ServerVersion.V35);
 
     [Benchmark(Description = "parse /stat of master")]
-    public object Snake() => StatParser.Parse(_snake, out _)!;
+    public object Snake() => StatParser.Parse(_snake).Result!;
 
     [Benchmark(Description = "parse /stat of v3.5")]
-    public object Camel() => StatParser.Parse(_camel, out _)!;
+    public object Camel() => StatParser.Parse(_camel).Result!;
 }

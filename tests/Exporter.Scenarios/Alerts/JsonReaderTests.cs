@@ -33,7 +33,7 @@ public sealed class JsonReaderTests(JsonReaderTests.Exporters exporters) : IClas
         );
 
         var fetched = await ExporterAlerts.FetchAsync(
-            ExporterAddress.Parse(exporters.Serve(answers), out _)!,
+            ExporterAddress.Parse(exporters.Serve(answers)).Result!,
             ["prod"],
             Ct
         );

@@ -54,7 +54,7 @@ public sealed class AsPeopleWriteItTests(ConfigFolder folder) : IClassFixture<Co
     [InlineData("http://[fe80::1%eth0]:9998")]
     [InlineData("http://[fe80::1%25eth0]:9998")]
     public void MemberUrlMayHaveAnIpv6ZoneId(string url) =>
-        Assert.Equal("fe80::1%eth0", MemberUrl.Parse(url, out _)?.Url.IdnHost);
+        Assert.Equal("fe80::1%eth0", MemberUrl.Parse(url).Result?.Url.IdnHost);
 
     [Fact]
     public void ClusterNameMayContainAZeroWidthJoiner() =>

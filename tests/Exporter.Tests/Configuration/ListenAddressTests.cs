@@ -1,19 +1,15 @@
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Tests.Configuration;
 
 public sealed class ListenAddressTests
 {
-    private static ListenAddress? Parse(string text, out string error) =>
-        ListenAddress.Parse(
-            text,
-            name =>
-                name switch
-                {
-                    "localhost" => [IPAddress.IPv6Loopback, IPAddress.Loopback],
-                    "empty" => [],
-                    _ => throw new SocketException((int)SocketError.HostNotFound),
-                },
-            out error
-        );
+    private static Parsed<ListenAddress> Parse(string text) => ListenAddress.Parse(text, name => name switch
+            {
+                "localhost" => [IPAddress.IPv6Loopback, IPAddress.Loopback],
+                "empty" => [],
+                _ => throw new SocketException((int)SocketError.HostNotFound),
+            });
 
     [Theory]
     [InlineData("unix:/tmp/x.sock", "unix:/tmp/x.sock", "")]
@@ -30,7 +26,9 @@ public sealed class ListenAddressTests
     )]
     public void UnixSocketNeedsAnAbsolutePathInAnExistingDirectory(string text, string? expected, string error)
     {
-        Assert.Equal((expected, error), (Parse(text, out var actualError)?.ToString(), actualError));
+        var parsed = Parse(text);
+
+        Assert.Equal((expected, error), (parsed.Result?.ToString(), parsed.Error));
     }
 
     [Theory]
@@ -44,7 +42,7 @@ public sealed class ListenAddressTests
     [InlineData("localhost:0", 0, "[::1]:0")]
     public void ValidListenAddressParsesToItsPortAndEndpoints(string text, int port, string endPoints)
     {
-        var address = Parse(text, out var error);
+        var (address, error) = Parse(text);
         Assert.Equal("", error);
         Assert.Equal(port, address!.Port);
         Assert.Equal(endPoints, string.Join(' ', address.EndPoints));
@@ -77,7 +75,6 @@ public sealed class ListenAddressTests
     [InlineData("1:9", "\"1\" is not an address of this machine; write an address, or :9 for every one")]
     public void InvalidListenAddressIsRejectedWithAHint(string text, string expected)
     {
-        Assert.Null(Parse(text, out var error));
-        Assert.Equal(expected, error);
+        Assert.Equal(new Invalid(expected), Parse(text).Value);
     }
 }

@@ -14,7 +14,7 @@ public sealed class TextTests
             Prop.ForAll(Arb.From(Gen.Choose(100, 3_600_000)), milliseconds =>
             {
                 var duration = TimeSpan.FromMilliseconds(milliseconds);
-                return DurationText.Parse(DurationText.Format(duration), out _) == duration;
+                return DurationText.Parse(DurationText.Format(duration)).Result == duration;
             })
         );
 
@@ -25,14 +25,14 @@ public sealed class TextTests
     [InlineData("59m59s999ms", 3_599_999)]
     [InlineData("0h5s", 5000)]
     public void DurationsInPrometheusFormatAreParsed(string text, int milliseconds) =>
-        Assert.Equal(milliseconds, DurationText.Parse(text, out _)?.TotalMilliseconds);
+        Assert.Equal(milliseconds, DurationText.Parse(text).Result?.TotalMilliseconds);
 
     [Theory]
     [InlineData("65536", 65536)]
     [InlineData("64KiB", 65536)]
     [InlineData("256MiB", 268_435_456)]
     public void ByteSizesAreParsedWithOrWithoutAUnit(string text, int bytes) =>
-        Assert.Equal(bytes, ByteSizeText.Parse(text, out _));
+        Assert.Equal(bytes, ByteSizeText.Parse(text).Result);
 
     [Theory]
     [InlineData("memebers", "members")]

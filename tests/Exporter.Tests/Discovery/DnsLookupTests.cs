@@ -202,7 +202,7 @@ public sealed class DnsLookupTests : IDisposable
         _dns.Fault = DnsFault.Silent;
         var lookup = new DnsLookup(() => new([_dns.EndPoint], []), (_, _) => Task.FromResult<IPAddress[]>([]));
         using var stop = new CancellationTokenSource();
-        var resolving = lookup.ResolveAsync(MemberSource.Parse("dns+http://cm.test:1", out _)!, [], null, stop.Token);
+        var resolving = lookup.ResolveAsync(MemberSource.Parse("dns+http://cm.test:1").Result!, [], null, stop.Token);
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => resolving);
     }
@@ -218,7 +218,7 @@ public sealed class DnsLookupTests : IDisposable
                     ? Task.FromResult(addresses.Select(IPAddress.Parse).ToArray())
                     : throw new SocketException((int)SocketError.HostNotFound)
         );
-        var asked = MemberSource.Parse(source, out _)!;
+        var asked = MemberSource.Parse(source).Result!;
         // The DNS client's timeout follows the real clock, so a busy machine can make it miss a response.
         for (var tries = _dns.Fault is DnsFault.Silent or DnsFault.HalfMessage ? 1 : MaxTries; ; tries--)
         {

@@ -67,7 +67,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
             [
                 PollingFixture.Cluster("prod", "abc") with
                 {
-                    AccessSources = [MemberSource.Parse("dns+http://a:9998", out _)!],
+                    AccessSources = [MemberSource.Parse("dns+http://a:9998").Result!],
                 },
             ],
         };
@@ -218,7 +218,7 @@ public sealed class MemberDiscoveryTests : IAsyncDisposable
             ],
         };
 
-    private static MemberSource Source(string name) => MemberSource.Parse($"dns+http://{name}:9998", out _)!;
+    private static MemberSource Source(string name) => MemberSource.Parse($"dns+http://{name}:9998").Result!;
 
     private static DnsAnswer Answer(string name, params int[] hosts) =>
         new([.. hosts.Select(host => Source(name).CreateMember($"10.0.0.{host}", 9998)!)]);

@@ -211,7 +211,7 @@ public sealed class FileWatcherTests : IDisposable
     {
         var loaded = ConfigLoader.Load(Path.Combine(_folder.Path, "exporter.yaml"), new Dictionary<string, string>());
         Assert.Empty(loaded.Errors);
-        var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics");
+        var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => []).Result!], "/metrics");
         return await RunningExporter.StartAsync(loaded.Config!, options, _log.Logger, _time, null, loaded.Reload);
     }
 }

@@ -84,7 +84,7 @@ public sealed class WebConfigWatchTests : IDisposable
     private Task<RunningExporter> StartAsync() =>
         RunningExporter.StartAsync(
             Config(),
-            new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics", File),
+            new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => []).Result!], "/metrics", File),
             _log.Logger,
             _time,
             descriptors: null,

@@ -83,7 +83,7 @@ public sealed class DefaultStorageTests : IDisposable
     ) =>
         RunningExporter.StartAsync(
             new() { Clusters = [PollingFixture.Cluster(cluster, "abc")] },
-            new([ListenAddress.Parse(listen, _ => [], out _)!], "/metrics") { DefaultStoragePath = directory },
+            new([ListenAddress.Parse(listen, _ => []).Result!], "/metrics") { DefaultStoragePath = directory },
             Logger.None,
             new FakeTimeProvider(),
             descriptors: null

@@ -11,7 +11,7 @@ public sealed class ConnectionLimitTests
     {
         await using var site = await StatusSite.StartAsync(
             new PollingFixture(),
-            options: new([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics") { MaxConnections = Limit }
+            options: new([ListenAddress.Parse("127.0.0.1:0", _ => []).Result!], "/metrics") { MaxConnections = Limit }
         );
         var idle = new List<Socket>();
         for (var i = 0; i < Limit; i++)

@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Web;
 /// <summary>Listen addresses, the route prefix, the external URL and the reload endpoint.</summary>
 public sealed class ServerOptionsTests
 {
-    private static readonly ListenAddress LoopbackAddress = ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!;
+    private static readonly ListenAddress LoopbackAddress = ListenAddress.Parse("127.0.0.1:0", _ => []).Result!;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
@@ -114,7 +114,7 @@ public sealed class ServerOptionsTests
             File.Move(path, $"{path}.kept");
         }
         File.Move($"{path}.kept", path);
-        var socket = ListenAddress.Parse($"unix:{path}", _ => [], out _)!;
+        var socket = ListenAddress.Parse($"unix:{path}", _ => []).Result!;
         await using var site = await StartAsync(new([LoopbackAddress, socket, LoopbackAddress], "/metrics"));
         Assert.Contains("clustermgr_up", await site.TextAsync("/metrics"), StringComparison.Ordinal);
         using var http = new HttpClient(
@@ -142,7 +142,7 @@ public sealed class ServerOptionsTests
         using var folder = new TempFolder();
         var path = Path.Combine(folder.Path, "web.yaml");
         await File.WriteAllTextAsync(path, "kept", Ct);
-        var socket = ListenAddress.Parse($"unix:{path}", _ => [], out _)!;
+        var socket = ListenAddress.Parse($"unix:{path}", _ => []).Result!;
         var failure = await Assert.ThrowsAnyAsync<IOException>(() => StartAsync(new([socket], "/metrics")));
         Assert.Equal("kept", await File.ReadAllTextAsync(path, Ct));
         Assert.StartsWith(

@@ -20,7 +20,7 @@ public sealed class SignalTests
     [Fact]
     public async Task WebServerIgnoresSigtermDuringStartup()
     {
-        var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics");
+        var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => []).Result!], "/metrics");
         using var signalling = new SignallingSink();
         await using var log = new LoggerConfiguration().MinimumLevel.Debug().WriteTo.Sink(signalling).CreateLogger();
         var exporter = new TestExporter(TimeProvider.System) { Log = log };

@@ -506,7 +506,7 @@ public sealed partial class StatusPageTests
         {
             Config = new ExporterConfig { Clusters = [PollingFixture.Cluster("prod", "abc")] },
         };
-        var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/metrics")
+        var options = new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => []).Result!], "/metrics")
         {
             PeerUrls = [new("http://exporter-1:19998/"), new("https://shards.example.com/2/")],
         };

@@ -99,7 +99,7 @@ internal sealed class StatusSite : IAsyncDisposable
         {
             telemetry.Alerting.Current = alerting;
         }
-        options ??= new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => [], out _)!], "/prom/metrics");
+        options ??= new ServerOptions([ListenAddress.Parse("127.0.0.1:0", _ => []).Result!], "/prom/metrics");
         var site = new WebEndpoints(
             options,
             registry,

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Disks;
@@ -11,42 +12,30 @@ internal static class DiskBatchParser
 
     /// <summary>Skips chunk counts, which change constantly, so that rows stay equal until a disk changes
     /// state.</summary>
-    public static DiskBatch? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, ReadDisk, out reason);
+    public static Parsed<DiskBatch> Parse(ReadOnlyMemory<byte> utf8) => Parse(utf8, ReadDisk);
 
     /// <summary>A missing chunk count makes the response invalid; an implausible count becomes null.</summary>
-    public static DiskBatch? ParseWithChunks(ReadOnlyMemory<byte> utf8, out string reason) =>
-        Parse(
-            utf8,
-            disk =>
-                ReadDisk(disk) with
-                {
-                    FreeChunks = disk.Figure("free_chunk_cnt"u8),
-                    OversoldFreeChunks = disk.Figure("oversold_free_chunk_cnt"u8, absent: Absent.Anywhere),
-                    UsedChunks = disk.Figure("used_chunk_cnt"u8),
-                    Size = disk.Figure("size"u8, absent: Absent.Anywhere),
-
-                    Used = disk.Figure("used"u8, absent: Absent.Anywhere),
-                },
-            out reason
-        );
-
-    private static DiskBatch? Parse(
-        ReadOnlyMemory<byte> utf8,
-        Func<JsonFields, DiskReading?> readDisk,
-        out string reason
-    ) =>
-        JsonBody.Parse(
-            utf8,
-            new SchemaLog(strict: true),
-            batch => new DiskBatch(
-                batch.Rows("disks"u8, MaxRows, readDisk, cut: true),
-                batch.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0
-            )
+    public static Parsed<DiskBatch> ParseWithChunks(ReadOnlyMemory<byte> utf8) =>
+        Parse(utf8, disk =>
+            ReadDisk(disk) with
             {
-                Cuts = batch.Log.Cuts,
-            },
-            out reason
+                FreeChunks = disk.Figure("free_chunk_cnt"u8),
+                OversoldFreeChunks = disk.Figure("oversold_free_chunk_cnt"u8, absent: Absent.Anywhere),
+                UsedChunks = disk.Figure("used_chunk_cnt"u8),
+                Size = disk.Figure("size"u8, absent: Absent.Anywhere),
+
+                Used = disk.Figure("used"u8, absent: Absent.Anywhere),
+            }
         );
+
+    private static Parsed<DiskBatch> Parse(ReadOnlyMemory<byte> utf8, Func<JsonFields, DiskReading?> readDisk) =>
+        JsonBody.Parse(utf8, new SchemaLog(strict: true), batch => new DiskBatch(
+            batch.Rows("disks"u8, MaxRows, readDisk, cut: true),
+            batch.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0
+        )
+        {
+            Cuts = batch.Log.Cuts,
+        });
 
     private static DiskReading ReadDisk(JsonFields disk)
     {

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Scheduler;
@@ -22,8 +23,8 @@ internal static class SchedulerParser
         "shard_disk_repair",
     ];
 
-    public static SchedulerReading? ParseStats(ReadOnlyMemory<byte> utf8, out string reason) =>
-        JsonBody.Parse(utf8, new SchemaLog(strict: false), ReadStats, out reason);
+    public static Parsed<SchedulerReading> ParseStats(ReadOnlyMemory<byte> utf8) =>
+        JsonBody.Parse(utf8, new SchemaLog(strict: false), ReadStats);
 
     /// <summary>Reads the failed shard repairs from a scheduler's /metrics. Its failed deletions are left out: there,
     /// they cannot be told from those that only wait for a compaction.</summary>

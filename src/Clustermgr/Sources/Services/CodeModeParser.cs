@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Parsing;
 using Clustermgr.Sources.Switches;
 
@@ -14,21 +15,13 @@ internal static class CodeModeParser
     private const int MaxUnits = 63;
 
     /// <param name="utf8">"[{\"mode_name\":\"EC6P6\",\"min_size\":0,\"max_size\":50331648,\"enable\":true,…}]"</param>
-    public static CodeModePolicies? Parse(ReadOnlyMemory<byte> utf8, ImmutableArray<CodeMode> own, out string reason) =>
-        JsonBody.Parse(
-            utf8,
-            value => ReadInner(value, list => ReadPolicies(list, own)) ?? CodeModePolicies.None,
-            out reason
-        );
+    public static Parsed<CodeModePolicies> Parse(ReadOnlyMemory<byte> utf8, ImmutableArray<CodeMode> own) =>
+        JsonBody.Parse(utf8, value => ReadInner(value, list => ReadPolicies(list, own)) ?? CodeModePolicies.None);
 
     /// <summary>An impossible definition is skipped, so its code mode stays unknown.</summary>
-    public static CodeMode[]? ParseOwn(ReadOnlyMemory<byte> utf8, out string reason) =>
-        JsonBody.Parse(
-            utf8,
-            value =>
-                ReadInner(value, list => list.EnumerateArray().Select(ReadDefinition).Where(IsPossible).ToArray())
-                ?? [],
-            out reason
+    public static Parsed<CodeMode[]> ParseOwn(ReadOnlyMemory<byte> utf8) =>
+        JsonBody.Parse(utf8, value =>
+            ReadInner(value, list => list.EnumerateArray().Select(ReadDefinition).Where(IsPossible).ToArray()) ?? []
         );
 
     private static T? ReadInner<T>(JsonElement value, Func<JsonElement, T> read)

@@ -32,7 +32,7 @@ public static class ServiceRequests
             client.AskAsync(
                 $"/config/get?key={CodeModeParser.Key}",
                 new ResponseFormat<CodeModePolicies>(
-                    (ReadOnlyMemory<byte> body, out string reason) => CodeModeParser.Parse(body, own, out reason),
+                    body => CodeModeParser.Parse(body, own),
                     static (status, error) => SwitchRequests.IsUnset(status, error) ? CodeModePolicies.None : null
                 ),
                 stop => client.Get<IConfigReads>().GetAsync(CodeModeParser.Key, stop),

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Stat;
@@ -10,16 +11,12 @@ internal static class StatParser
     /// <summary>Far above any real raft group; limits the memory that a malformed response can allocate.</summary>
     private const int MaxPeers = 128;
 
-    public static StatReading? Parse(ReadOnlyMemory<byte> utf8, out string reason)
+    public static Parsed<StatReading> Parse(ReadOnlyMemory<byte> utf8)
     {
         var log = new SchemaLog(strict: false);
-        return JsonBody.Parse(utf8, log, Read, out reason) is { } reading
-            ? reading with
-            {
-                SchemaFindings = log.Findings,
-                Cuts = log.Cuts,
-            }
-            : null;
+        return JsonBody
+            .Parse(utf8, log, Read)
+            .Then<StatReading>(reading => reading with { SchemaFindings = log.Findings, Cuts = log.Cuts });
     }
 
     private static StatReading Read(JsonFields stat)

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Switches;
@@ -5,8 +6,8 @@ namespace Clustermgr.Sources.Switches;
 /// <summary>Parses a /config/get response, which is always a JSON string.</summary>
 internal static class SwitchParser
 {
-    public static SwitchReading? Parse(ReadOnlyMemory<byte> utf8, out string reason) =>
-        JsonBody.Parse(utf8, value => new SwitchReading(MemberText.Truncate(ReadText(value), out _)), out reason);
+    public static Parsed<SwitchReading> Parse(ReadOnlyMemory<byte> utf8) =>
+        JsonBody.Parse(utf8, value => new SwitchReading(MemberText.Truncate(ReadText(value), out _)));
 
     /// <summary>Returns the stored string without truncating it.</summary>
     public static string ReadText(JsonElement value)

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Parsing;
 
 namespace Clustermgr.Sources.Volumes;
@@ -10,46 +11,37 @@ internal static class VolumeBatchParser
     /// <summary>The widest known code mode has 38 units; the limit leaves a margin.</summary>
     private const int MaxUnits = 256;
 
-    public static VolumeBatch? Parse(ReadOnlyMemory<byte> utf8, out string reason) => Parse(utf8, false, out reason);
+    public static Parsed<VolumeBatch> Parse(ReadOnlyMemory<byte> utf8) => Parse(utf8, false);
 
-    public static VolumeBatch? ParseWithUnits(ReadOnlyMemory<byte> utf8, out string reason) =>
-        Parse(utf8, true, out reason);
+    public static Parsed<VolumeBatch> ParseWithUnits(ReadOnlyMemory<byte> utf8) => Parse(utf8, true);
 
     /// <summary>Like <see cref="ParseWithUnits"/>, but slower, and with memory for only one volume's JSON.</summary>
-    public static VolumeBatch? ParseOneByOne(ReadOnlyMemory<byte> utf8, out string reason)
+    public static Parsed<VolumeBatch> ParseOneByOne(ReadOnlyMemory<byte> utf8)
     {
         if (JsonBody.FindRows(utf8.Span, "volumes"u8) is not { } rows)
         {
-            return ParseWithUnits(utf8, out reason);
+            return ParseWithUnits(utf8);
         }
         var volumes = ImmutableArray.CreateBuilder<VolumeRow>(rows.Count);
         var log = new SchemaLog(strict: true);
         foreach (var row in rows)
         {
-            if (
-                JsonBody.Parse<VolumeRow[]>(utf8[row], log, fields => [ReadVolume(fields, true)], out reason)
-                is not [var volume]
-            )
+            var (parsed, reason) = JsonBody.Parse<VolumeRow[]>(utf8[row], log, fields => [ReadVolume(fields, true)]);
+            if (parsed is not [var volume])
             {
-                return null;
+                return new Invalid(reason);
             }
             volumes.Add(volume);
         }
-        reason = "";
-        return new(volumes.MoveToImmutable(), 0, utf8.Length);
+        return new VolumeBatch(volumes.MoveToImmutable(), 0, utf8.Length);
     }
 
-    private static VolumeBatch? Parse(ReadOnlyMemory<byte> utf8, bool units, out string reason) =>
-        JsonBody.Parse(
-            utf8,
-            new SchemaLog(strict: true),
-            batch => new VolumeBatch(
-                batch.Rows("volumes"u8, MaxRows, volume => ReadVolume(volume, units)),
-                batch.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0,
-                utf8.Length
-            ),
-            out reason
-        );
+    private static Parsed<VolumeBatch> Parse(ReadOnlyMemory<byte> utf8, bool units) =>
+        JsonBody.Parse(utf8, new SchemaLog(strict: true), batch => new VolumeBatch(
+            batch.Rows("volumes"u8, MaxRows, volume => ReadVolume(volume, units)),
+            batch.Unsigned("marker"u8, absent: Absent.WhenZero) ?? 0,
+            utf8.Length
+        ));
 
     /// <summary>Since June 2026, master leaves out every field that is 0. The id, the code mode and the status never
     /// are.</summary>

@@ -16,7 +16,7 @@ internal static class MemberArguments
         }
         if (
             !given.Text.Contains("://", StringComparison.Ordinal)
-            && MemberUrl.ParseAddress($"http://{given.Text}", out _) is { } url
+            && MemberUrl.ParseAddress($"http://{given.Text}").Result is { } url
             && given.Text == url.Label
         )
         {

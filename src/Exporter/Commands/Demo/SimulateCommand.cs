@@ -26,18 +26,17 @@ internal static class SimulateCommand
                     values.Errors.Add("--scenario is given twice; simulate runs one cluster, demo runs several");
                 }
                 var given = values.Text(address) ?? new FlagValue("127.0.0.1:9998", address.Name, true);
-                var listen = ListenAddress.Parse(given.Text, Dns.GetHostAddresses, out var error);
-                if (listen is null)
-                {
-                    values.Errors.Add($"{given.Origin} {error}");
-                }
-                else if (listen.SocketPath is not null)
+                var listen = values.Read(given, text => ListenAddress.Parse(text, Dns.GetHostAddresses));
+                if (listen?.SocketPath is not null)
                 {
                     values.Errors.Add(
                         $"{given.Origin}: members have an address and a port each, as --listen=127.0.0.1:9998"
                     );
                 }
-                else if (listen.Port > 0 && listen.Port + scenarios[0].Options.Members - 1 is var last and > 65535)
+                else if (
+                    listen is { Port: > 0 }
+                    && listen.Port + scenarios[0].Options.Members - 1 is var last and > 65535
+                )
                 {
                     values.Errors.Add(
                         $"{given.Origin}: {scenarios[0].Options.Members} members need ports {listen.Port} to {last}; "

@@ -111,13 +111,11 @@ internal sealed partial class RehearseFlags
     /// pattern.</summary>
     public static bool IsRehearsal(string cluster) => Word().IsMatch(cluster);
 
-    private static Uri? ParseAlertmanager(string text, out string error)
-    {
-        var url = WebUrl.ParsePlain(text);
-        // Do not echo the URL in the error: it may contain a password.
-        error = url is null ? "is not a valid URL; write scheme, host and port, such as http://127.0.0.1:9093" : "";
-        return url;
-    }
+    /// <summary>The error does not repeat the URL, which may contain a password.</summary>
+    private static Parsed<Uri> ParseAlertmanager(string text) =>
+        WebUrl.ParsePlain(text) is { } url
+            ? url
+            : new Invalid("is not a valid URL; write scheme, host and port, such as http://127.0.0.1:9093");
 
     [GeneratedRegex("^(.*[^a-zA-Z0-9])?rehearsal([^a-zA-Z0-9].*)?$")]
     private static partial Regex Word();

@@ -40,11 +40,7 @@ internal static class HealthcheckCommand
             {
                 var json = output.Json(values);
                 var target = values.Parse.GetValue(url) ?? FindUrl(ReadArguments(), session.Environment);
-                var address = ExporterAddress.Parse(target, out var error);
-                if (address is null)
-                {
-                    values.Errors.Add($"--url {error}");
-                }
+                var address = values.Read(new FlagValue(target, url.Name, ByFlag: true), ExporterAddress.Parse);
                 TlsOptions? tls = null;
                 try
                 {

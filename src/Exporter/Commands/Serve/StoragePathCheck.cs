@@ -8,12 +8,11 @@ internal static class StoragePathCheck
 {
     public const string Default = "/var/lib/clustermgr-exporter";
 
-    public static string? Parse(string text, out string error)
+    public static Parsed<string> Parse(string text)
     {
-        error = "";
         if (text == "none")
         {
-            return null;
+            return default;
         }
         var probe = Path.Combine(text, $".probe-{Environment.ProcessId}");
         try
@@ -29,8 +28,7 @@ internal static class StoragePathCheck
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            error = $"{Quoted.From(text)} {Explain(text, e)}";
-            return null;
+            return new Invalid($"{Quoted.From(text)} {Explain(text, e)}");
         }
     }
 

@@ -145,11 +145,11 @@ internal sealed class WebFlags
         var addresses = ImmutableArray.CreateBuilder<ListenAddress>();
         foreach (var value in given)
         {
-            if (ListenAddress.Parse(value.Text, Dns.GetHostAddresses, out var error) is not { } address)
+            if (values.Read(value, text => ListenAddress.Parse(text, Dns.GetHostAddresses)) is not { } address)
             {
-                values.Errors.Add($"{value.Origin} {error}");
+                continue;
             }
-            else if (addresses.Any(other => other.ToString() == address.ToString() && address.Port != 0))
+            if (addresses.Any(other => other.ToString() == address.ToString() && address.Port != 0))
             {
                 values.Errors.Add($"{value.Origin} {Quoted.From(value.Text)} is given twice; remove one of the two");
             }
@@ -161,60 +161,40 @@ internal sealed class WebFlags
         return addresses.ToImmutable();
     }
 
-    private static Uri? ParseExternalUrl(string text, out string error)
-    {
-        var url = ParsePage(text, "https://monitoring.example.com/clustermgr/", out error);
-        if (
-            url?.AbsolutePath.TrimEnd('/') is { Length: > 0 } path
-            && TelemetryPath.Validate(path) is { Length: > 0 } why
-        )
-        {
-            error = $"{Quoted.From(text)}: its path {why}";
-        }
-        return url;
-    }
+    private static Parsed<Uri> ParseExternalUrl(string text) =>
+        ParsePage(text, "https://monitoring.example.com/clustermgr/")
+            .Then<Uri>(url =>
+                ParsePrefix(url.AbsolutePath) is Invalid(var why)
+                    ? new Invalid($"{Quoted.From(text)}: its path {why}")
+                    : url
+            );
 
     /// <summary>Parses a peer exporter's URL, and ensures a trailing slash so that paths can be appended.</summary>
-    private static Uri? ParsePeer(string text, out string error) =>
-        ParsePage(text, "https://shard-1.example.com/", out error) is { } url
-            ? new(url.AbsoluteUri.TrimEnd('/') + "/")
-            : null;
+    private static Parsed<Uri> ParsePeer(string text) =>
+        ParsePage(text, "https://shard-1.example.com/").Then<Uri>(url => new Uri(url.AbsoluteUri.TrimEnd('/') + "/"));
 
-    private static Uri? ParsePage(string text, string example, out string error)
-    {
-        var url = WebUrl.ParsePlain(text);
-        error = url is not null
-            ? ""
-            : $"{Quoted.From(text)} is not an http or https URL without query and login; write one such as {example}";
-        return url;
-    }
+    private static Parsed<Uri> ParsePage(string text, string example) =>
+        WebUrl.ParsePlain(text) is { } url
+            ? url
+            : new Invalid(
+                $"{Quoted.From(text)} is not an http or https URL without query and login; write one such as {example}"
+            );
 
-    private static string ParsePrefix(string text, out string error)
-    {
-        var prefix = text.TrimEnd('/');
-        error = prefix.Length > 0 ? TelemetryPath.Validate(prefix) : "";
-        return prefix;
-    }
+    private static Parsed<string> ParsePrefix(string text) =>
+        text.TrimEnd('/') is { Length: > 0 } path ? ParsePath(path) : "";
 
-    private static string ParsePath(string text, out string error)
-    {
-        error = TelemetryPath.Validate(text);
-        return text;
-    }
+    private static Parsed<string> ParsePath(string text) =>
+        TelemetryPath.Validate(text) is { Length: > 0 } reason ? new Invalid(reason) : text;
 
-    private static string ParseFile(string text, out string error)
-    {
-        error = string.IsNullOrWhiteSpace(text) ? "is empty; name a YAML file, such as --web.config.file=web.yaml" : "";
-        return text;
-    }
+    private static Parsed<string> ParseFile(string text) =>
+        string.IsNullOrWhiteSpace(text)
+            ? new Invalid("is empty; name a YAML file, such as --web.config.file=web.yaml")
+            : text;
 
-    private static string? ParseShardUrl(string text, out string error)
-    {
-        var first = text.Replace(ShardForwarder.Placeholder, "0", StringComparison.Ordinal);
-        error =
-            first != text && WebUrl.ParsePlain(first) is not null
-                ? ""
-                : "is not a URL with {shard}; write one such as http://exporter-{shard}:19998/";
-        return text;
-    }
+    private static Parsed<string> ParseShardUrl(string text) =>
+        text.Replace(ShardForwarder.Placeholder, "0", StringComparison.Ordinal) is var first
+        && first != text
+        && WebUrl.ParsePlain(first) is not null
+            ? text
+            : new Invalid("is not a URL with {shard}; write one such as http://exporter-{shard}:19998/");
 }

@@ -104,10 +104,9 @@ internal static class ClusterChecks
 
         static bool IsLoopback(string? address) =>
             address is not null
-            && MemberUrl.ParseAddress(
-                address.Contains("://", StringComparison.Ordinal) ? address : $"http://{address}",
-                out _
-            )
+            && MemberUrl
+                .ParseAddress(address.Contains("://", StringComparison.Ordinal) ? address : $"http://{address}")
+                .Result
                 is { IsLoopback: true };
     }
 

@@ -6,20 +6,16 @@ namespace ClustermgrExporter.Web.Api;
 
 internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider time)
 {
-    /// <summary>Parses a duration. On failure returns null and an error, to which the caller prepends the parameter
-    /// name.</summary>
-    public static TimeSpan? ParseSince(string text, out string error)
-    {
-        var since = DurationText.ParseUnbounded(text);
-        error = since is null ? $"{Quoted.From(text)} is not a duration; write one such as 7d or 12h" : "";
-        return since;
-    }
+    public static Parsed<TimeSpan?> ParseSince(string text) =>
+        DurationText.ParseUnbounded(text) is { } since
+            ? since
+            : new Invalid($"{Quoted.From(text)} is not a duration; write one such as 7d or 12h");
 
     public Task ServeAsync(HttpContext context)
     {
         var query = context.Request.Query;
         var (cluster, id) = ((string?)query["cluster"], (string?)query["id"]);
-        var since = ParseSince((string?)query["since"] ?? "30d", out var invalid);
+        var (since, invalid) = ParseSince((string?)query["since"] ?? "30d");
         var unknown = ApiEndpoints.FindUnknownParameter(query, "cluster", "since", "id");
         if (unknown is not null || since is null)
         {

@@ -46,9 +46,8 @@ internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider tim
     private Task ServeAsync(HttpContext context, string[] parameters, Func<ClusterPoller?, TimeSpan, Task> serve)
     {
         var query = context.Request.Query;
-        var invalid = "";
-        var span = (string?)query["since"] is { } text
-            ? IncidentEndpoint.ParseSince(text, out invalid)
+        var (span, invalid) = (string?)query["since"] is { } text
+            ? IncidentEndpoint.ParseSince(text)
             : FleetReview.DefaultSpan;
         if (
             (ApiEndpoints.FindUnknownParameter(query, parameters) ?? (span is null ? $"since={invalid}" : null)) is

@@ -193,7 +193,7 @@ public sealed class StatusScenarioTests
         );
 
         var reported = await ExporterAlerts.FetchAsync(
-            ExporterAddress.Parse($"{site.Http.BaseAddress}", out _)!,
+            ExporterAddress.Parse($"{site.Http.BaseAddress}").Result!,
             names,
             TestContext.Current.CancellationToken
         );
@@ -306,7 +306,7 @@ public sealed class StatusScenarioTests
     {
         using var closed = new TcpListener(IPAddress.Loopback, 0);
         closed.Start();
-        var address = ExporterAddress.Parse($"http://{closed.LocalEndpoint}", out _)!;
+        var address = ExporterAddress.Parse($"http://{closed.LocalEndpoint}").Result!;
         closed.Stop();
         var report = Healthy() with
         {
@@ -343,7 +343,7 @@ public sealed class StatusScenarioTests
                 ]
             )
         );
-        var exporter = ExporterAddress.Parse($"{site.Http.BaseAddress}", out _)!;
+        var exporter = ExporterAddress.Parse($"{site.Http.BaseAddress}").Result!;
 
         var reported = await ExporterAlerts.FetchAsync(
             exporter,

@@ -146,11 +146,12 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
             string[] known = ["for", "keep_firing_for", "severity", .. thresholds.Select(candidate => candidate.Name)];
             return $"{alert} has no {Quoted.From(key)}{WordSuggestion.Hint(key, known)}";
         }
-        if (threshold.Parse(value, out var error) is not { } number)
+        var number = threshold.Parse(value);
+        if (number is Invalid(var error))
         {
             return error;
         }
-        file.Change(alert, block => block.WithThreshold(threshold, number));
+        file.Change(alert, block => block.WithThreshold(threshold, number.Result!));
         return null;
     }
 

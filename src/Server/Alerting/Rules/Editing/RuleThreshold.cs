@@ -1,3 +1,5 @@
+using Clustermgr.Formatting;
+
 namespace ClustermgrExporter.Alerting.Rules.Editing;
 
 /// <summary>A number in the expression of a built-in alert that users may change with --set=ALERT.NAME=VALUE.</summary>
@@ -6,19 +8,11 @@ internal sealed record RuleThreshold(string Alert, string Name, double Min, doub
 {
     public string Bounds => $"{Min} to {Max} {Unit}";
 
-    public string? Parse(string text, out string error)
-    {
-        error = "";
-        if (
-            double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
-            && value >= Min
-            && value <= Max
-            && (!Whole || value == Math.Floor(value))
-        )
-        {
-            return value.ToString(CultureInfo.InvariantCulture);
-        }
-        error = $"it must be a {(Whole ? "whole " : "")}number from {Bounds}";
-        return null;
-    }
+    public Parsed<string> Parse(string text) =>
+        double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
+        && value >= Min
+        && value <= Max
+        && (!Whole || value == Math.Floor(value))
+            ? value.ToString(CultureInfo.InvariantCulture)
+            : new Invalid($"it must be a {(Whole ? "whole " : "")}number from {Bounds}");
 }
