@@ -1,6 +1,8 @@
 using Clustermgr.Client;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using DnsClient;
+using DnsResponseCode = DnsClient.DnsResponseCode;
 
 namespace ClustermgrExporter.Discovery;
 
@@ -16,8 +18,10 @@ internal sealed class DnsLookup(
     /// <summary>The value of <see cref="DnsAnswer.Name"/> for a result from the system resolver.</summary>
     private const string Hosts = "/etc/hosts";
 
-    /// <summary>For each server. The resolver repeats a query after three seconds.</summary>
-    private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan QueryTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly Lock _gate = new();
+    private (ImmutableArray<IPEndPoint> Servers, LookupClient Client)? _client;
 
     /// <summary>Resolves a name. Failures are returned in the result; only cancellation throws.</summary>
     /// <param name="servers">The DNS servers to query; empty to use the system's servers.</param>
@@ -33,7 +37,7 @@ internal sealed class DnsLookup(
         {
             var resolver = settings();
             var failure = DnsAnswer.FromFailure("no name is tried");
-            var asked = servers.IsEmpty ? resolver.Servers : servers;
+            var client = GetClient(servers.IsEmpty ? resolver.Servers : servers);
             foreach (var name in known is null ? resolver.Candidates(source.Name) : [known])
             {
                 if (name == Hosts)
@@ -41,14 +45,15 @@ internal sealed class DnsLookup(
                     break;
                 }
                 var (hosts, code) = source.Port is { } port
-                    ? await FindAddressesAsync(asked, name, port, ct)
-                    : await FindServicesAsync(asked, name, servers.IsEmpty ? 0 : source.MaxAddresses, ct);
+                    ? await FindAddressesAsync(client, name, port, ct)
+                    : await FindServicesAsync(client, name, servers.IsEmpty ? 0 : source.MaxAddresses, ct);
                 if (hosts.Count > 0)
                 {
                     return CreateAnswer(name, source, hosts) with { Name = name };
                 }
                 var kind = source.Port is null ? "SRV records" : "addresses";
-                var reason = code == DnsResponseCode.NxDomain ? "no such name" : "no records of that type";
+                var reason =
+                    code == DnsHeaderResponseCode.NotExistentDomain ? "no such name" : "no records of that type";
                 failure = DnsAnswer.FromFailure($"{Printable(name)} has no {kind} ({reason})");
             }
             // Fall back to the system resolver only if no DNS servers are configured.
@@ -58,43 +63,46 @@ internal sealed class DnsLookup(
         }
         catch (Exception e)
         {
-            ct.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested(); // DnsClient reports a cancellation as a timeout
             // A malformed response can cause any exception. Do not try the remaining search domains: there the name
             // could belong to another cluster.
             return DnsAnswer.FromFailure(Describe(e));
         }
     }
 
-    private static async Task<(List<(string Host, int Port)> Hosts, DnsResponseCode Code)> FindAddressesAsync(
-        ImmutableArray<IPEndPoint> servers,
+    private static async Task<(List<(string Host, int Port)> Hosts, DnsHeaderResponseCode Code)> FindAddressesAsync(
+        LookupClient client,
         string name,
         int port,
         CancellationToken ct
     )
     {
-        var queries = await QueryAddressesAsync(servers, name, ct);
+        var queries = await QueryAddressesAsync(client, name, ct);
         ThrowIfServerFailed(queries[0]);
         // Old servers reject AAAA queries, which does not invalidate the A records.
-        if (queries[1].ResponseCode is not (DnsResponseCode.NotImplemented or DnsResponseCode.Refused))
+        if (
+            queries[1].Header.ResponseCode
+            is not (DnsHeaderResponseCode.NotImplemented or DnsHeaderResponseCode.Refused)
+        )
         {
             ThrowIfServerFailed(queries[1]);
         }
-        return ([.. GetAddresses(queries).Select(address => ($"{address}", port))], queries[0].ResponseCode);
+        return ([.. GetAddresses(queries).Select(address => ($"{address}", port))], queries[0].Header.ResponseCode);
     }
 
-    private static Task<DnsResult<AddressRecord>[]> QueryAddressesAsync(
-        ImmutableArray<IPEndPoint> servers,
+    private static Task<IDnsQueryResponse[]> QueryAddressesAsync(
+        LookupClient client,
         string name,
         CancellationToken ct
     ) =>
         Task.WhenAll(
-            from family in (AddressFamily[])[AddressFamily.InterNetwork, AddressFamily.InterNetworkV6]
-            select QueryAsync(servers, (dns, stop) => dns.ResolveAddressesAsync(name, family, stop), ct)
+            client.QueryAsync(name, QueryType.A, cancellationToken: ct),
+            client.QueryAsync(name, QueryType.AAAA, cancellationToken: ct)
         );
 
-    private static IEnumerable<IPAddress> GetAddresses(DnsResult<AddressRecord>[] queries) =>
+    private static IEnumerable<IPAddress> GetAddresses(IDnsQueryResponse[] queries) =>
         queries
-            .SelectMany(query => query.Records)
+            .SelectMany(query => query.Answers.AddressRecords())
             .Select(record => record.Address.IsIPv4MappedToIPv6 ? record.Address.MapToIPv4() : record.Address)
             .Distinct()
             .OrderBy(address => address.AddressFamily)
@@ -102,40 +110,41 @@ internal sealed class DnsLookup(
 
     /// <summary>Resolves an SRV target with the configured DNS servers and registers its addresses for connections. If
     /// none are registered, connections use the system resolver.</summary>
-    private static async Task ResolveTargetAsync(ImmutableArray<IPEndPoint> servers, string host, CancellationToken ct)
+    private static async Task ResolveTargetAsync(LookupClient client, string host, CancellationToken ct)
     {
         try
         {
-            if (GetAddresses(await QueryAddressesAsync(servers, host, ct)).ToArray() is { Length: > 0 } addresses)
+            if (GetAddresses(await QueryAddressesAsync(client, host, ct)).ToArray() is { Length: > 0 } addresses)
             {
                 NameResolver.Override(host, addresses);
             }
         }
-        catch (Exception) when (!ct.IsCancellationRequested)
+        catch (DnsResponseException)
         {
             // Keep the previously registered addresses.
         }
     }
 
     /// <param name="maxTargets">How many SRV targets to resolve too; 0 leaves them to the system resolver.</param>
-    private static async Task<(List<(string Host, int Port)> Hosts, DnsResponseCode Code)> FindServicesAsync(
-        ImmutableArray<IPEndPoint> servers,
+    private static async Task<(List<(string Host, int Port)> Hosts, DnsHeaderResponseCode Code)> FindServicesAsync(
+        LookupClient client,
         string name,
         int maxTargets,
         CancellationToken ct
     )
     {
-        var query = await QueryAsync(servers, (dns, stop) => dns.ResolveSrvAsync(name, stop), ct);
+        var query = await client.QueryAsync(name, QueryType.SRV, cancellationToken: ct);
         ThrowIfServerFailed(query);
         var services = query
-            .Records.Select(record => (Host: record.Target.TrimEnd('.'), Port: (int)record.Port))
+            .Answers.SrvRecords()
+            .Select(record => (Host: record.Target.Value.TrimEnd('.'), Port: (int)record.Port))
             .Where(service => service.Host.Length > 0) // the target "." means no service (RFC 2782)
             .Distinct()
             .OrderBy(service => service.Host, StringComparer.Ordinal)
             .ThenBy(service => service.Port)
             .ToList();
-        await Task.WhenAll(services.Take(maxTargets).Select(service => ResolveTargetAsync(servers, service.Host, ct)));
-        return (services, query.ResponseCode);
+        await Task.WhenAll(services.Take(maxTargets).Select(service => ResolveTargetAsync(client, service.Host, ct)));
+        return (services, query.Header.ResponseCode);
     }
 
     private static DnsAnswer CreateAnswer(string name, MemberSource source, List<(string Host, int Port)> hosts)
@@ -175,49 +184,48 @@ internal sealed class DnsLookup(
     }
 
     /// <summary>Throws unless the response code is NOERROR or NXDOMAIN.</summary>
-    private static void ThrowIfServerFailed<T>(DnsResult<T> query)
+    private static void ThrowIfServerFailed(IDnsQueryResponse query)
     {
-        if (query.ResponseCode is not (DnsResponseCode.NoError or DnsResponseCode.NxDomain))
+        if (query.Header.ResponseCode is not (DnsHeaderResponseCode.NoError or DnsHeaderResponseCode.NotExistentDomain))
         {
-            throw new ProtocolViolationException($"{query.ResponseCode}");
+            throw new DnsResponseException((DnsResponseCode)query.Header.ResponseCode);
         }
     }
 
     private static string Describe(Exception e) =>
         e switch
         {
-            ProtocolViolationException => $"the DNS server fails: {e.Message}",
+            DnsResponseException { Code: DnsResponseCode.ConnectionTimeout } => "the DNS query timed out",
+            DnsResponseException { InnerException: SocketException socket } =>
+                $"no DNS server answers: {socket.Message}",
+            DnsResponseException failed => $"the DNS server fails: {failed.Code}",
             SocketException socket => $"no DNS server answers: {socket.Message}",
-            OperationCanceledException or TimeoutException => "the DNS query timed out",
+            OperationCanceledException => "the DNS query timed out",
             _ => $"the DNS server's answer cannot be read: {e.GetType().Name}",
         };
 
     private static string Printable(string name) => Quoted.From(name.TrimEnd('.'));
 
-    /// <summary>Tries the servers in order, until one reports no error. The resolver has no setting for its timeout, so
-    /// each server gets its own.</summary>
-    private static async Task<DnsResult<T>> QueryAsync<T>(
-        ImmutableArray<IPEndPoint> servers,
-        Func<DnsResolver, CancellationToken, Task<DnsResult<T>>> query,
-        CancellationToken ct
-    )
+    private LookupClient GetClient(ImmutableArray<IPEndPoint> servers)
     {
-        try
+        lock (_gate)
         {
-            await using var resolver = new DnsResolver(new() { Servers = { servers[0] } });
-            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            timeout.CancelAfter(QueryTimeout);
-            var result = await query(resolver, timeout.Token);
-            if (result.ResponseCode == DnsResponseCode.NoError || servers.Length == 1)
+            if (_client is { } cached && cached.Servers.SequenceEqual(servers))
             {
-                return result;
+                return cached.Client;
             }
+            var options = new LookupClientOptions([.. servers.Select(server => new NameServer(server))])
+            {
+                UseCache = false, // the caller caches the results
+                UseRandomNameServer = false, // try the servers in the configured order
+                Timeout = QueryTimeout,
+                Retries = 1,
+                ContinueOnEmptyResponse = false,
+                EnableAuditTrail = false,
+            };
+            _client = (servers, new LookupClient(options));
+            return _client.Value.Client;
         }
-        catch (Exception) when (servers.Length > 1 && !ct.IsCancellationRequested)
-        {
-            // The next server may answer.
-        }
-        return await QueryAsync(servers[1..], query, ct);
     }
 
     private static string GetSortKey(IPAddress address) => Convert.ToHexString(address.GetAddressBytes());

@@ -160,10 +160,13 @@ public sealed class DnsServer : IDisposable
         }
         var records = Records(Normalize(name), type).ToList();
         var known = records.Count > 0 || _zone.Keys.Any(key => key.Name == Normalize(name));
-        // Without EDNS, a UDP response has at most 512 bytes.
-        var isTruncated =
-            !tcp && (Fault == DnsFault.Truncation || 12 + question.Length + records.Sum(record => record.Length) > 512);
-        return Message(message, question, isTruncated ? [] : records, known ? 0 : NoSuchName, isTruncated);
+        return Message(
+            message,
+            question,
+            Fault == DnsFault.Truncation && !tcp ? [] : records,
+            known ? 0 : NoSuchName,
+            truncated: Fault == DnsFault.Truncation && !tcp
+        );
     }
 
     /// <summary>Returns the records of a name, preceded by its CNAME record if the name is an alias.</summary>
