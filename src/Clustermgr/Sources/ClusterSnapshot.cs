@@ -118,9 +118,15 @@ public sealed record ClusterSnapshot
 
     /// <summary>By the counters of the blobnodes; null if none has been read twice. An access service counts requests,
     /// and a large one has hundreds of blobs.</summary>
-    public double? StoredBlobsPerSecond =>
-        DiskIo.Shards.Values.Any(host => host.Activity?.ShardsPerSecond is not null)
-            ? DiskIo.Shards.Values.Sum(host => host.Activity?.ShardsPerSecond) / WidestCodeMode?.Units
+    public double? StoredBlobsPerSecond => SumBlobs(activity => activity.ShardsPerSecond);
+
+    /// <summary>The same for the interval before the newest one.</summary>
+    public double? EarlierBlobsPerSecond => SumBlobs(activity => activity.Rates?.Previous);
+
+    private double? SumBlobs(Func<BlobnodeActivity, double?> shards) =>
+        DiskIo.Shards.Values.Any(host => host.Activity?.Rates is not null)
+            ? DiskIo.Shards.Values.Sum(host => host.Activity is { } activity ? shards(activity) : null)
+                / WidestCodeMode?.Units
             : null;
 
     /// <summary>Shardnode disks are numbered separately, so their IDs can collide with those of blobnode

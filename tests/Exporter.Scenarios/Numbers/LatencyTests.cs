@@ -89,7 +89,25 @@ public sealed class LatencyTests
     }
 
     [Theory]
-    [InlineData("2.5", false), InlineData("0.5", true)]
+    [InlineData(0), InlineData(7), InlineData(16), InlineData(28)]
+    public void BatchesOfLargeObjectsAreNeverSlow(int phase)
+    {
+        using var run = new MeasuredRun(
+            "0 traffic 0; 0 blobs 16 missing 0; 0 latency 1500; "
+                + $"{90 + phase} traffic 10; {140 + phase} traffic 0; {210 + phase} traffic 10"
+        );
+
+        for (var second = 90; second < 330; second += 5)
+        {
+            Assert.False(
+                run.PlayUntil(second).Exporter.Analysis.Diagnosis.Holds(ConditionKind.ClientsSlow),
+                $"{second} s"
+            );
+        }
+    }
+
+    [Theory]
+    [InlineData("2.5", false), InlineData("1.1", false), InlineData("0.5", true)]
     public void TheThresholdCanBeSet(string seconds, bool isSlow)
     {
         using var run = new MeasuredRun(

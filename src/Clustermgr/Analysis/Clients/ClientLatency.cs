@@ -26,10 +26,11 @@ public sealed record ClientLatency
             : Durations.None;
 
     /// <summary>Returns the writes of the last minute, or of more if that takes it to 50, with their time on blobnodes.
-    /// Blobs is the number of blobs that the cluster has stored meanwhile; null if unknown.</summary>
+    /// Blobs is the number of blobs that the cluster has stored meanwhile; null if unknown, as after a pause: blobnodes
+    /// are read less often, so their counters lag behind the writes.</summary>
     internal (Histogram Writes, double? Blobs) GetNewestWrites(DateTimeOffset now)
     {
-        var (writes, blobs) = (Histogram.Empty, (double?)0);
+        var (writes, blobs, earlier) = (Histogram.Empty, (double?)0, (double?)0);
         for (var i = Readings.Length - 1; i >= 0 && now - Readings[i].At < Retention; i--)
         {
             if (writes.Count >= TrafficWindow.EnoughRequests && now - Readings[i].At >= TrafficWindow.Minute)
@@ -37,8 +38,10 @@ public sealed record ClientLatency
                 break;
             }
             (writes, blobs) = (writes.Add(Readings[i].WritesOnBlobnodes), blobs + Readings[i].Blobs);
+            earlier += Readings[i].EarlierBlobs;
         }
-        return (writes, blobs);
+        // Blobs are counted in the widest code mode, which has up to ten times the shards of a small write.
+        return (writes, earlier >= writes.Count / 10.0 ? blobs : null);
     }
 
     /// <param name="read">The access services that have a new sample.</param>
@@ -57,17 +60,29 @@ public sealed record ClientLatency
         {
             return this;
         }
-        var blobs = newest.Length.TotalSeconds * snapshot.StoredBlobsPerSecond;
+        var seconds = newest.Length.TotalSeconds;
         return new()
         {
             Total = Total.Add(all),
             Readings =
             [
                 .. Readings.SkipWhile(old => newest.At - old.At >= Retention),
-                new(newest.At, Total, onBlobnodes, blobs),
+                new(
+                    newest.At,
+                    Total,
+                    onBlobnodes,
+                    seconds * snapshot.StoredBlobsPerSecond,
+                    seconds * snapshot.EarlierBlobsPerSecond
+                ),
             ],
         };
     }
 
-    private sealed record Reading(DateTimeOffset At, Durations TotalBefore, Histogram WritesOnBlobnodes, double? Blobs);
+    private sealed record Reading(
+        DateTimeOffset At,
+        Durations TotalBefore,
+        Histogram WritesOnBlobnodes,
+        double? Blobs,
+        double? EarlierBlobs
+    );
 }

@@ -17,7 +17,9 @@ internal static class SlowClients
         {
             return kind.Unknown;
         }
-        var limit = snapshot.Settings.SlowWriteSeconds ?? kind.Ticket!.Seconds;
+        // Only the bound of a bucket tells how many writes took longer.
+        var wanted = snapshot.Settings.SlowWriteSeconds ?? kind.Ticket!.Seconds;
+        var limit = Histogram.BoundsMs.Select(ms => ms / 1000.0).First(bound => bound >= wanted);
         if (
             writes.Count < TrafficWindow.EnoughRequests
             || writes.FindQuantile(0.5) is not { } median
@@ -30,7 +32,7 @@ internal static class SlowClients
             ? kind.Unknown
             : kind.Decide(blobs <= MaxBlobsPerWrite * writes.Count, () =>
                 [
-                    $"Writes are slow: over half take more than {Histogram.Describe(limit!.Value)}.",
+                    $"Writes are slow: over half take more than {Histogram.Describe(limit)}.",
                     "They succeed, and they are not large. Look for slow blobnodes, disks or links.",
                 ]
             );
