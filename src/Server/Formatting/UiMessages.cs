@@ -506,6 +506,8 @@ internal static class UiMessages
 
     public static Message HasRestarted(string role) => Of($"{role} has restarted");
 
+    public static Message AcceptsAgain(string role) => Of($"{role} refused connections, and accepts them again");
+
     public static Message ExporterStarted(string version) => Of($"the exporter {version} has started");
 
     public static Message ExporterRestarted(string version, string time) =>
@@ -553,6 +555,8 @@ internal static class UiMessages
     public static Message RepairsAndDrops => Of($"Repair or drop");
 
     public static Message DisksToPull => Of($"May be pulled, and not replaced");
+
+    public static Message UndecidedDisks => Of($"Ask disk show whether these disks may be pulled");
 
     public static Message DiskAt(string id, string host, string path) => Of($"disk {id}, {path} on {host}");
 

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Hosts;
 using ClustermgrExporter.Formatting;
@@ -23,13 +24,13 @@ internal sealed class RestartWatch
                 {
                     if (_startedAt.TryGetValue(url, out var before) && startedAt > before + JitterSeconds)
                     {
-                        yield return Create("blobnode", url);
+                        yield return Create(url, UiMessages.HasRestarted("blobnode"));
                     }
                     _startedAt[url] = startedAt;
                 }
             }
         }
-        // A process without a start time has restarted if it refused connections, and answers again.
+        // Without a start time, a restart looks like a firewall that was opened.
         foreach (var down in ReferenceEquals(old.Hosts, now.Hosts) ? [] : old.Hosts.All)
         {
             if (
@@ -38,7 +39,7 @@ internal sealed class RestartWatch
                 && now.Hosts.Find(down.Url)?.Probes.Last == ProbeOutcome.Answers
             )
             {
-                yield return Create(down.Service.ToLowerInvariant(), down.Url);
+                yield return Create(down.Url, UiMessages.AcceptsAgain(down.Service.ToLowerInvariant()));
             }
         }
         foreach (var access in ReferenceEquals(old.Access, now.Access) ? [] : now.Access.All)
@@ -48,11 +49,11 @@ internal sealed class RestartWatch
                 && old.Access.All.Any(known => known.Url == access.Url && known.RestartedAt != at)
             )
             {
-                yield return Create("access", access.Name);
+                yield return Create(access.Name, UiMessages.HasRestarted("access"));
             }
         }
     }
 
-    private static ClusterChange Create(string role, string address) =>
-        new(ClusterChange.Process, address.Split("://")[^1], false, UiMessages.HasRestarted(role)) { IsKept = true };
+    private static ClusterChange Create(string address, Message words) =>
+        new(ClusterChange.Process, address.Split("://")[^1], false, words) { IsKept = true };
 }

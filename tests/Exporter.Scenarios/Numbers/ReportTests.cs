@@ -95,15 +95,15 @@ public sealed class ReportTests : IDisposable
                     "^balance .*disabled",
                     "^5 disk .*repairing",
                     "^9 disk .*read-only",
-                    "proxy has restarted",
-                    "blobnode has restarted",
+                    "proxy refused connections, and accepts them again",
+                    "blobnode refused connections, and accepts them again",
                 ],
             pattern => Assert.Single(before, change => Regex.IsMatch(change, pattern))
         );
         Assert.Equal(before, Changes.SkipLast(1));
         Assert.Contains("the last observation before was at", Changes.Last(), StringComparison.Ordinal);
         Assert.Contains(
-            "proxy 已重启",
+            "proxy 曾拒绝连接",
             ReviewText.ToMarkdown(Report(TimeSpan.FromDays(1)), Language.Chinese),
             StringComparison.Ordinal
         );
@@ -173,6 +173,20 @@ public sealed class ReportTests : IDisposable
         Assert.Equal(["DiskBroken"], now.Pages!.Select(page => page.Name));
         Assert.Equal(_exporter.Analysis.Storage.LeaderStat!.Blobnodes!.Writable, capacity.WritableBytes);
         Assert.False(Report(TimeSpan.FromMinutes(10)).Clusters[0].Period.Partial);
+    }
+
+    [Fact]
+    public void ADroppedDiskIsListedAndALostClusterHasNoFullestIdc()
+    {
+        Play("disk 11 dropped", 90);
+        var before = Report(TimeSpan.FromDays(1)).Clusters[0];
+        Assert.Equal(["11"], before.Now.Undecided);
+        Assert.Empty(before.Now.MayBePulled!);
+        Assert.NotNull(before.Capacity.FullestIdc);
+
+        Play("kill 1 2 3", 100);
+
+        Assert.Null(Report(TimeSpan.FromDays(1)).Clusters[0].Capacity.FullestIdc);
     }
 
     [Fact]

@@ -31,10 +31,12 @@ internal sealed class CapacityReview(ClusterStatus status)
         : "day";
 
     public FullestIdc? FullestIdc =>
-        status
-            .Analysis.Storage.Reserves.Where(idc => idc.Usable + idc.Used > 0)
-            .Select(idc => new FullestIdc(idc.Idc, Math.Round((double)idc.Usable / (idc.Usable + idc.Used), 4)))
-            .MinBy(idc => idc.FreeShare);
+        Space is null
+            ? null
+            : status
+                .Analysis.Storage.Reserves.Where(idc => idc.Usable + idc.Used > 0)
+                .Select(idc => new FullestIdc(idc.Idc, Math.Round((double)idc.Usable / (idc.Usable + idc.Used), 4)))
+                .MinBy(idc => idc.FreeShare);
 
     /// <summary>Null also if the date is over a century away.</summary>
     [JsonIgnore]

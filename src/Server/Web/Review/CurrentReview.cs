@@ -42,11 +42,18 @@ internal sealed class CurrentReview(ClusterStatus status)
 
     /// <summary>The disks that may be pulled, and have not been replaced.</summary>
     public IEnumerable<SpentDisk>? MayBePulled =>
+        SelectDisks(mayBePulled: true)?.Select(disk => new SpentDisk(JsonText.FormatId(disk.Id), disk.Host, disk.Path));
+
+    /// <summary>The IDs of the disks for which only disk show can tell whether they may be pulled.</summary>
+    public IEnumerable<string>? Undecided => SelectDisks(mayBePulled: null)?.Select(disk => JsonText.FormatId(disk.Id));
+
+    private IEnumerable<DiskReading>? SelectDisks(bool? mayBePulled) =>
         Disks
             ?.Where(record =>
-                new ShownDisk(status.Analysis.Storage, record.Disk.Host, record, null).DecidePull().MayBePulled is true
+                new ShownDisk(status.Analysis.Storage, record.Disk.Host, record, null).DecidePull().MayBePulled
+                == mayBePulled
             )
-            .Select(record => new SpentDisk(JsonText.FormatId(record.Disk.Id), record.Disk.Host, record.Disk.Path));
+            .Select(record => record.Disk);
 
     private IEnumerable<DiskRecord>? Disks =>
         DiskStates.Listed.All(status.Snapshot.Disks.Has) ? status.Snapshot.Disks.Disks : null;

@@ -79,6 +79,9 @@ internal static class ReviewText
             .. List(UiMessages.DisksToPull, cluster.Now.MayBePulled, disk =>
                 UiMessages.DiskAt(disk.Id, disk.Host, disk.Path)
             ),
+            .. (cluster.Now.Undecided ?? [])
+                .Chunk(20)
+                .Select(ids => UiMessages.Named(UiMessages.UndecidedDisks, Message.Verbatim(string.Join(", ", ids)))),
         ];
 
     private static Message Describe(OpenAlert alert) =>
