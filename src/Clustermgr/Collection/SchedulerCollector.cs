@@ -260,14 +260,15 @@ public sealed class SchedulerCollector(
         {
             OnAnswer?.Invoke(client.Url);
         }
-        // A dead scheduler, a firewall and a missing secret are reported as such.
-        var runs =
-            answer.Outcome is Outcome.Ok or Outcome.HttpError or Outcome.Invalid or Outcome.TooLarge
-            || (
-                answer.Outcome == Outcome.Timeout
-                && state.Snapshot.Hosts.Find(client.Url.GetLeftPart(UriPartial.Authority))?.Probes.Last
-                    == ProbeOutcome.Answers
-            );
+        // A dead scheduler, a firewall and a missing secret are reported as such, also if a proxy answers for them.
+        var probe = state.Snapshot.Hosts.Find(client.Url.GetLeftPart(UriPartial.Authority))?.Probes.Last;
+        var runs = answer.Outcome switch
+        {
+            Outcome.Ok or Outcome.Invalid or Outcome.TooLarge => true,
+            Outcome.HttpError => cluster.Proxy is null || probe is null or ProbeOutcome.Answers,
+            Outcome.Timeout => probe == ProbeOutcome.Answers,
+            _ => false,
+        };
         if (runs && answer.Request.Length > 0)
         {
             _round.Enqueue((answer.Request, answer.Outcome));

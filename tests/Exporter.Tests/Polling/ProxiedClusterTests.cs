@@ -128,6 +128,16 @@ public sealed class ProxiedClusterTests : SimulatedPolling
         Assert.Contains("If the host is up, restart the process.", page.Advice, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData("firewall reject"), InlineData("service SCHEDULER off z1")]
+    public void ErrorPagesOfTheProxyAreNotAnswersOfAScheduler(string fault)
+    {
+        Start(new() { FirstLeader = 1, SchedulersRun = true }, proxy: cluster => new ForwardProxy(cluster));
+
+        Play(fault, seconds: 900);
+
+        Assert.DoesNotContain(Analysis.Snapshot.Unread, source => source.Group == "scheduler");
+    }
+
     private void StartBehindProxy() =>
         Start(new() { FirstLeader = 1, BlobnodesPerIdc = 4 }, proxy: cluster => new ForwardProxy(cluster)
         {
