@@ -53,6 +53,18 @@ public sealed class RequestPageTests : SimulatedPolling
         Assert.Equal(!isSidecar, page.Title.StartsWith("No client", StringComparison.Ordinal));
     }
 
+    [Theory, InlineData(7), InlineData(8), InlineData(30)]
+    public void FailuresThatLastSinceTheStartPageAsSoonAsLaterOnes(int percent)
+    {
+        Start(new(), access: true, prepare: cluster =>
+            Array.ForEach(["traffic 50", $"failures {percent}"], line => SimulatorCommands.Execute(cluster, line))
+        );
+
+        Polled.Run(50);
+
+        Assert.Equal(PageKind.SomeClientsFail, Assert.Single(Analysis.Paging.Open).Key.Kind);
+    }
+
     [Theory]
     [InlineData(3, 38, false)]
     [InlineData(5, 38, false)]

@@ -116,8 +116,10 @@ public sealed record RequestVerdict
             var slow = worstFirst.Where(reading =>
                 (reading.To - reading.From).TotalSeconds > BurstSeconds && reading.Count.FailedShare > 0.5
             );
+            // One failing reading may be the rest of a burst; more are a fault.
+            var mayBeBurst = IsStarting && rest.Count(reading => IsFailing(reading.Count)) < 2;
             return rest.Union(slow).Sum(reading => reading.Count.Failed) >= RequestCount.MinFailures
-                && GetFailedShare(rest, IsStarting ? ShortWindow : 0) >= Settings.FailingShare;
+                && GetFailedShare(rest, mayBeBurst ? ShortWindow : 0) >= Settings.FailingShare;
         }
     }
 
