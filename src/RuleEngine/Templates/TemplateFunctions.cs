@@ -80,6 +80,11 @@ internal static partial class TemplateFunctions
             ("toUpper", [string text]) => text.ToUpperInvariant(),
             ("title", [string text]) => Regex.Replace(text, @"(?<![\w'])\w", first => first.Value.ToUpperInvariant()),
             ("toLower", [string text]) => text.ToLowerInvariant(),
+            (_, [string text]) when name.StartsWith("humanize", StringComparison.Ordinal) => Call(
+                name,
+                [double.Parse(text, CultureInfo.InvariantCulture)],
+                query
+            ),
             ("humanize", [double number]) => Humanize(number),
             ("humanize1024", [double number]) => Scale(number, 1024, BinaryPrefixes),
             ("humanizeDuration", [double number]) => Duration(number),

@@ -163,6 +163,7 @@ public sealed partial class CoverageTests
                 }
             }
         }
+        Assert.DoesNotContain("error expanding template", rendered.ToString(), StringComparison.Ordinal);
         GoldenFile.AssertMatches("tests/Exporter.Scenarios/Golden/annotations.txt", rendered.ToString());
     }
 

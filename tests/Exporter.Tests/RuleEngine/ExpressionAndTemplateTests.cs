@@ -78,6 +78,7 @@ public sealed class ExpressionAndTemplateTests
     [InlineData("{{ $value | humanize }}", 0.00123, "1.23m")]
     [InlineData("{{ $value | humanize1024 }}", 1_500_000_000, "1.397Gi")]
     [InlineData("{{ $value | humanizePercentage }}", 0.12345, "12.35%")]
+    [InlineData("{{ \"0.25\" | humanizePercentage }}", 0, "25%")]
     [InlineData("{{ $value | humanizeDuration }}", 93784.5, "1d 2h 3m 4s")]
     [InlineData("{{ $value | humanizeDuration }}", 0.5, "500ms")]
     [InlineData("{{ $value | humanizeTimestamp }}", 1435065584.128, "2015-06-23 13:19:44.128 +0000 UTC")]
