@@ -92,8 +92,10 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
             { Writable: > 0 } => FindVolumeShortage(analysis, reading) ?? allowed,
             _ when reading.Raft.Leader == 0 => Cannot(WriteObstacle.CutOff),
             // A cluster that is closed on purpose needs no space.
+            _ when space.Reserved > 0 || space.Idcs.Any(IsFull) => analysis.Snapshot.IsReadOnly
+                ? allowed
+                : Cannot(WriteObstacle.Space),
             _ when analysis.Snapshot.IsReadOnly && !space.Idcs.Any(idc => analysis.CountUnusable(idc) > 0) => allowed,
-            _ when space.Reserved > 0 || space.Idcs.Any(IsFull) => Cannot(WriteObstacle.Space),
             _ => new(WriteObstacle.Hosts, FindIdcsWithoutHosts(analysis, space)),
         };
     }
