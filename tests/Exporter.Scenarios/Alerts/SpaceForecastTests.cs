@@ -68,6 +68,28 @@ public sealed class SpaceForecastTests
     }
 
     [Theory]
+    [InlineData(7, 80, 6, 2, false)] // one import
+    [InlineData(4, 65, 7.5, 2, false)]
+    [InlineData(1, 45, 25.0 / 24, 24, true)] // a day's growth of 25%, with 20% left
+    public void AnOwnThresholdInDaysIgnoresOneImportAndKeepsFastGrowth(
+        int days,
+        double writable,
+        double perHour,
+        int hours,
+        bool pages
+    )
+    {
+        var text = BuiltInRules
+            .Read()
+            .Replace("< 2 # threshold: days", $"< {days} # threshold: days", StringComparison.Ordinal);
+
+        var alerts = Scrape(96, Fill(writable, at => at >= 50 && at < 50 + hours ? perHour : 0))
+            .EvaluateApart(SelectRules(AlertRules.Parse(text, "rules.yaml")));
+
+        Assert.Equal(pages, alerts.Firings.Any(alert => alert.Alert == Page));
+    }
+
+    [Theory]
     [InlineData(0, 4.25)]
     [InlineData(10, 3.4)]
     [InlineData(48.5, 3.4)]
