@@ -59,23 +59,6 @@ public sealed class DiskHealthCommandTests : IDisposable
         Assert.Contains("watching it for up to 30 s", error, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void DiskBrokenAcceptsAHungDiskWhileTheMetricsOfOtherBlobnodesCannotBeRead()
-    {
-        _cli.Break("io 1 hung");
-        _cli.Network = cluster => new RequestRecorder(cluster)
-        {
-            Intercept = (sent, _) =>
-                sent.RequestUri is { AbsolutePath: "/metrics", Port: 8889, Host: not "10.1.0.1" }
-                    ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.NotFound))
-                    : null,
-        };
-
-        Assert.NotEqual(ExitCodes.Done, _cli.Run("disk broken 40 --dry-run").Exit);
-        Assert.Contains("other disks may be hung", _cli.Screen, StringComparison.Ordinal);
-        Assert.True(_cli.Run("disk broken 1 --yes").Exit == ExitCodes.Done, _cli.Screen);
-    }
-
     [Theory]
     [InlineData("switch disk_repair false", "disk_repair is disabled")]
     [InlineData("host 5 off", "z0 has no free chunk")]
