@@ -5,12 +5,13 @@ using ClustermgrExporter.Web.Api;
 namespace ClustermgrExporter.Tests.Discovery;
 
 /// <summary>Tests sidecars, which are configured with one member and discover the others.</summary>
-public sealed class PeerDiscoveryTests : IDisposable
+public sealed class PeerDiscoveryTests : IAsyncDisposable
 {
     private readonly ManualClock _clock = new();
     private readonly RecordedLog _log = new();
     private readonly SimulatedCluster _cluster;
     private readonly List<Uri> _requests = [];
+    private readonly List<(ActiveConfig Config, ClusterRegistry Registry)> _sidecars = [];
 
     /// <summary>Intercepts requests. Returns a response to simulate, or null to pass the request through.</summary>
     private Func<Uri, HttpResponseMessage?> _intercept = _ => null;
@@ -20,16 +21,17 @@ public sealed class PeerDiscoveryTests : IDisposable
         _cluster = new(new SimulatorOptions { FirstLeader = 1, FirstTerm = 7 }, _clock);
     }
 
-    public void Dispose() => _cluster.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await StopSidecarsAsync();
+        _cluster.Dispose();
+    }
 
     [Fact]
     public async Task APeerThatIsFoundAgainWhileItsSidecarIsDownKeepsItsName()
     {
-        var (third, besideThird) = await StartAsync(3);
-        await using var _ = third;
-        var (second, registry) = await StartAsync(2, besideThird);
-        await using var __ = second;
-        second.Peers.OwnUrl = new("http://here:19998/");
+        var besideThird = await StartAsync(3);
+        var registry = await StartAsync(2, besideThird, serves: true);
         await RunUntilAsync(registry, analysis => analysis.Snapshot.Members.Any(member => member.Name == "cm-3:9998"));
         var refused = new HttpRequestException("refused", new SocketException((int)SocketError.ConnectionRefused));
 
@@ -39,8 +41,6 @@ public sealed class PeerDiscoveryTests : IDisposable
         var found = await RunUntilAsync(registry, analysis => analysis.Snapshot.Members.Length == 3);
 
         Assert.Contains("cm-3:9998", found.Snapshot.Members.Select(member => member.Name));
-        await registry.StopAsync();
-        await besideThird.StopAsync();
     }
 
     [Theory]
@@ -48,8 +48,7 @@ public sealed class PeerDiscoveryTests : IDisposable
     [InlineData(2)]
     public async Task SidecarDiscoversAndMonitorsAllMembers(int beside)
     {
-        var (config, registry) = await StartAsync(beside);
-        await using var _ = config;
+        var registry = await StartAsync(beside);
 
         var analysis = await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
@@ -61,34 +60,25 @@ public sealed class PeerDiscoveryTests : IDisposable
         _cluster.Kill(3);
         _cluster.Kill(beside == 1 ? 2ul : 1);
         await RunUntilAsync(registry, analysis => analysis.Incidents.Any(incident => incident.Cause == "quorum_lost"));
-        await registry.StopAsync();
     }
 
     [Fact]
     public async Task DoctorSaysHowToRenameSidecarsWithTheSameName()
     {
-        var (third, besideThird) = await StartAsync(3);
-        await using var _ = third;
-        var (first, registry) = await StartAsync(1, besideThird, name: "cm-3:9998");
-        await using var __ = first;
-        first.Peers.OwnUrl = new("http://here:19998/");
+        var besideThird = await StartAsync(3);
+        var registry = await StartAsync(1, besideThird, name: "cm-3:9998", serves: true);
 
         await RunUntilAsync(registry, analysis => registry.Sidecar!.Cluster.NameClashFix is not null);
 
         var check = Assert.Single(ExporterChecks.CheckSidecars(ExporterDocument.CreateReport(registry, new())!));
         Assert.StartsWith("set beside: { name: \"10.0.0.1:9998\"", check.Fix, StringComparison.Ordinal);
-        await registry.StopAsync();
-        await besideThird.StopAsync();
     }
 
     [Fact]
     public async Task SidecarAdoptsMemberNamesFromOtherSidecars()
     {
-        var (third, besideThird) = await StartAsync(3);
-        await using var _ = third;
-        var (first, besideFirst) = await StartAsync(1, besideThird);
-        await using var __ = first;
-        first.Peers.OwnUrl = new("http://here:19998/");
+        var besideThird = await StartAsync(3);
+        var besideFirst = await StartAsync(1, besideThird, serves: true);
 
         await RunUntilAsync(besideFirst, analysis =>
             analysis.Snapshot.Members.Select(member => member.Name).Contains("cm-3:9998")
@@ -98,35 +88,30 @@ public sealed class PeerDiscoveryTests : IDisposable
             ["10.0.0.2:9998", "cm-1:9998", "cm-3:9998"],
             besideFirst.Clusters.Single().Publication.Snapshot.Members.Select(member => member.Name)
         );
-        await besideFirst.StopAsync();
-        await besideThird.StopAsync();
     }
 
     [Fact]
     public async Task DiscoveredMembersSurviveARestartWithoutALeader()
     {
         using var folder = new TempFolder();
-        var (before, registry) = await StartAsync(1, storage: folder.Path);
+        var registry = await StartAsync(1, storage: folder.Path);
         await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
-        await before.DisposeAsync();
-        await registry.StopAsync();
+        await StopSidecarsAsync();
         _cluster.Kill(2);
         _cluster.Kill(3);
         _clock.Advance(TimeSpan.FromMinutes(1));
 
-        var (after, again) = await StartAsync(1, storage: folder.Path);
-        await using var _ = after;
+        var again = await StartAsync(1, storage: folder.Path);
 
         await RunUntilAsync(again, analysis => analysis.Incidents.Any(incident => incident.Cause == "quorum_lost"));
         Assert.Equal(3, again.Clusters.Single().Publication.Snapshot.Members.Length);
-        await again.StopAsync();
+        await StopSidecarsAsync();
     }
 
     [Fact]
     public async Task PartitionedSidecarDoesNotBlameTheOtherMembers()
     {
-        var (config, registry) = await StartAsync(3);
-        await using var _ = config;
+        var registry = await StartAsync(3);
         await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
         _cluster.Isolate(3);
@@ -135,7 +120,6 @@ public sealed class PeerDiscoveryTests : IDisposable
         var page = Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Statuses, Samples.NoOwnLines)));
         Assert.Contains("cm-3:9998 responds but reports no leader.", page, StringComparison.Ordinal);
         Assert.DoesNotContain("10.0.0.1:9998", page, StringComparison.Ordinal);
-        await registry.StopAsync();
     }
 
     [Theory]
@@ -152,8 +136,7 @@ public sealed class PeerDiscoveryTests : IDisposable
             },
             _clock
         );
-        var (config, registry) = await StartAsync(1, stranger: strangers);
-        await using var _ = config;
+        var registry = await StartAsync(1, stranger: strangers);
 
         var analysis = await RunUntilAsync(registry, analysis => analysis.Diagnosis.Holds(ConditionKind.VoterMismatch));
 
@@ -163,7 +146,7 @@ public sealed class PeerDiscoveryTests : IDisposable
             _log.Lines
         );
         Assert.Equal(["10.0.0.2:9998", "cm-1:9998"], analysis.Snapshot.Members.Select(member => member.Name));
-        await registry.StopAsync();
+        await StopSidecarsAsync();
     }
 
     [Theory]
@@ -172,23 +155,21 @@ public sealed class PeerDiscoveryTests : IDisposable
     public async Task DiscoveryFollowsAMemberToItsNewAddress(bool whileStopped)
     {
         using var folder = new TempFolder();
-        var (config, registry) = await StartAsync(1, storage: folder.Path);
+        var registry = await StartAsync(1, storage: folder.Path);
         await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
         if (whileStopped)
         {
-            await config.DisposeAsync();
-            await registry.StopAsync();
+            await StopSidecarsAsync();
         }
 
         _cluster.Move(2, "10.0.0.22");
-        (config, registry) = whileStopped ? await StartAsync(1, storage: folder.Path) : (config, registry);
-        await using var _ = config;
+        registry = whileStopped ? await StartAsync(1, storage: folder.Path) : registry;
 
         var analysis = await RunUntilAsync(registry, analysis =>
             analysis.Snapshot.Members.Any(member => member is { Name: "10.0.0.22:9998", Up: true })
         );
         Assert.Equal(3, analysis.Snapshot.Members.Length);
-        await registry.StopAsync();
+        await StopSidecarsAsync();
     }
 
     [Theory]
@@ -206,8 +187,7 @@ public sealed class PeerDiscoveryTests : IDisposable
                 "no such host",
                 new SocketException((int)SocketError.HostNotFound)
             );
-        var (config, registry) = await StartAsync(1);
-        await using var _ = config;
+        var registry = await StartAsync(1);
 
         await RunUntilAsync(registry, analysis =>
             analysis.Diagnosis.Holds(ConditionKind.MemberDown, new(Member: "10.0.0.3:9998"))
@@ -219,7 +199,6 @@ public sealed class PeerDiscoveryTests : IDisposable
             ["10.0.0.2:9998", "10.0.0.3:9998"],
             lost.Incidents[0].Remediation.SelectMany(step => step.Targets).Order()
         );
-        await registry.StopAsync();
     }
 
     [Theory]
@@ -234,8 +213,7 @@ public sealed class PeerDiscoveryTests : IDisposable
             isClosed && url.Port == 9998 && url.Host != $"10.0.0.{beside}"
                 ? throw new HttpRequestException("refused", new SocketException((int)SocketError.ConnectionRefused))
                 : null;
-        var (config, registry) = await StartAsync(beside);
-        await using var _ = config;
+        var registry = await StartAsync(beside);
         await RunUntilAsync(registry, analysis => isClosed || analysis.Raft.QuorumMargin == 1);
         isClosed = true;
         var closedAt = _clock.GetUtcNow();
@@ -255,29 +233,24 @@ public sealed class PeerDiscoveryTests : IDisposable
             analysis is { Raft.QuorumMargin: 1, Snapshot.Members.Length: 3 }
             && !analysis.Diagnosis.Holds(ConditionKind.VoterMismatch)
         );
-        await registry.StopAsync();
     }
 
     [Fact]
     public async Task PeersAreNotContactedWhenDiscoveryIsDisabled()
     {
-        var (config, registry) = await StartAsync(1, discovers: false);
-        await using var _ = config;
+        var registry = await StartAsync(1, discovers: false);
 
         var analysis = await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(40));
 
         Assert.DoesNotContain(_requests, url => url is { Port: 9998, Host: not "10.0.0.1" });
         Assert.False(analysis.Diagnosis.Holds(ConditionKind.VoterMismatch));
-        await registry.StopAsync();
     }
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public async Task SidecarsThatRequireALoginAreQueriedOnceAndAHintIsLogged()
     {
         _intercept = url => url.Port == 19998 ? new(HttpStatusCode.Unauthorized) : null;
-        var (config, registry) = await StartAsync(1);
-        await using var _ = config;
-        config.Peers.OwnUrl = new("http://here:19998/");
+        var registry = await StartAsync(1, serves: true);
 
         await RunUntilAsync(registry, _ => _cluster.Age > TimeSpan.FromSeconds(80));
 
@@ -288,14 +261,12 @@ public sealed class PeerDiscoveryTests : IDisposable
                 StringComparison.Ordinal
             )
         );
-        await registry.StopAsync();
     }
 
     [Fact]
     public async Task SidecarListsItsOwnMemberFirstAndExportsSafeToRestart()
     {
-        var (config, registry) = await StartAsync(2);
-        await using var _ = config;
+        var registry = await StartAsync(2);
         await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
         var cluster = JsonNode.Parse(ApiAnswers.AskCluster(registry, "/api/v1/clusters/prod"))!["cluster"]!;
@@ -309,19 +280,20 @@ public sealed class PeerDiscoveryTests : IDisposable
             Encoding.UTF8.GetString(Samples.Bytes(new MetricsBody(registry.Statuses, Samples.NoOwnLines))),
             StringComparison.Ordinal
         );
-        await registry.StopAsync();
     }
 
     /// <summary>Starts a sidecar for the member with the ID <paramref name="beside"/>.</summary>
     /// <param name="neighbour">An optional second sidecar at 10.0.0.3.</param>
     /// <param name="stranger">An optional other cluster whose member listens at 10.0.0.3.</param>
-    private async Task<(ActiveConfig, ClusterRegistry)> StartAsync(
+    /// <param name="serves">Whether the sidecar has a URL of its own, and so looks for other sidecars.</param>
+    private async Task<ClusterRegistry> StartAsync(
         int beside,
         ClusterRegistry? neighbour = null,
         SimulatedCluster? stranger = null,
         string? storage = null,
         bool discovers = true,
-        string? name = null
+        string? name = null,
+        bool serves = false
     )
     {
         var registry = new TestExporter(_clock, _ => new Network(
@@ -348,8 +320,22 @@ public sealed class PeerDiscoveryTests : IDisposable
             _log.Logger,
             storage is null ? null : new(storage, _log.Logger)
         );
+        _sidecars.Add((config, registry));
         await config.StartAsync(null);
-        return (config, registry);
+        config.Peers.OwnUrl = serves ? new("http://here:19998/") : null;
+        return registry;
+    }
+
+    /// <summary>Stops discovery before the pollers, as the program does: it replaces them whenever it finds a
+    /// member.</summary>
+    private async Task StopSidecarsAsync()
+    {
+        foreach (var (config, registry) in _sidecars)
+        {
+            await config.DisposeAsync();
+            await registry.StopAsync();
+        }
+        _sidecars.Clear();
     }
 
     private async Task<ClusterAnalysis> RunUntilAsync(ClusterRegistry registry, Func<ClusterAnalysis, bool> holds)
