@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.IO.Compression;
 using System.IO.Pipelines;
 using ClustermgrExporter.Metrics;
@@ -17,15 +18,18 @@ internal sealed class MetricsEndpoint(
     Func<ExporterLines>? last = null
 )
 {
-    /// <summary>The response is written in blocks, so that it is not buffered whole for each slow client.</summary>
+    /// <summary>The response is kept and sent in blocks. One large array would cause a full garbage collection in each
+    /// scrape, and one large write would be buffered whole for each slow client.</summary>
     private const int BlockBytes = 64 << 10;
 
     /// <summary>Identifies scrapes by Prometheus, which evaluates alert rules. Browsers and curl do not send
     /// it.</summary>
     private const string ScrapeHeader = "X-Prometheus-Scrape-Timeout-Seconds";
 
+    private static readonly PipeOptions Unbounded = new(pauseWriterThreshold: 0, minimumSegmentSize: BlockBytes);
+
     private readonly Lock _gate = new();
-    private readonly Dictionary<(MetricsFormat, bool), Task<ReadOnlyMemory<byte>>> _rendering = [];
+    private readonly Dictionary<(MetricsFormat, bool), Task<ReadOnlySequence<byte>>> _rendering = [];
 
     public async Task InvokeAsync(HttpContext context)
     {
@@ -54,7 +58,7 @@ internal sealed class MetricsEndpoint(
 
     /// <summary>Renders the metrics. Concurrent requests for the same format and encoding share one
     /// rendering.</summary>
-    private Task<ReadOnlyMemory<byte>> RenderAsync(MetricsFormat format, bool gzip)
+    private Task<ReadOnlySequence<byte>> RenderAsync(MetricsFormat format, bool gzip)
     {
         lock (_gate)
         {
@@ -67,7 +71,7 @@ internal sealed class MetricsEndpoint(
         }
     }
 
-    private async Task<ReadOnlyMemory<byte>> RenderNewestAsync(MetricsFormat format, bool gzip)
+    private async Task<ReadOnlySequence<byte>> RenderNewestAsync(MetricsFormat format, bool gzip)
     {
         await Task.Yield(); // Leave the caller's lock before rendering.
         try
@@ -84,30 +88,29 @@ internal sealed class MetricsEndpoint(
         }
     }
 
-    internal static ReadOnlyMemory<byte> Render(MetricsBody page, MetricsFormat format, bool gzip)
+    internal static ReadOnlySequence<byte> Render(MetricsBody page, MetricsFormat format, bool gzip)
     {
-        var target = new MemoryStream();
-        if (gzip)
+        var pipe = new Pipe(Unbounded);
+        var plain = pipe.Writer.AsStream();
+        // Measured with 1,000 clusters: Fastest compresses 15:1. The default level reaches 25:1, but takes five times
+        // as long.
+        using (
+            var blocks = new BufferedStream(gzip ? new GZipStream(plain, CompressionLevel.Fastest) : plain, BlockBytes)
+        )
         {
-            // Measured with 1,000 clusters: Fastest compresses 15:1. The default level reaches 25:1, but takes five
-            // times as long.
-            var compressed = new GZipStream(target, CompressionLevel.Fastest, leaveOpen: true);
-            using var blocks = new BufferedStream(compressed, BlockBytes);
             page.WriteTo(blocks, format);
         }
-        else
-        {
-            page.WriteTo(target, format);
-        }
-        return target.GetBuffer().AsMemory(0, (int)target.Length);
+        // The reader is never completed: that would recycle the segments while other requests still send them.
+        pipe.Reader.TryRead(out var rendered);
+        return rendered.Buffer;
     }
 
     /// <returns>False if the client disconnected before the response was complete.</returns>
-    private static async Task<bool> SendAsync(PipeWriter target, ReadOnlyMemory<byte> page)
+    private static async Task<bool> SendAsync(PipeWriter target, ReadOnlySequence<byte> page)
     {
-        for (var sent = 0; sent < page.Length; sent += BlockBytes)
+        foreach (var segment in page)
         {
-            if ((await target.WriteAsync(page[sent..Math.Min(sent + BlockBytes, page.Length)])).IsCompleted)
+            if ((await target.WriteAsync(segment)).IsCompleted)
             {
                 return false;
             }

@@ -80,7 +80,7 @@ internal static class Allocations
     }
 
     /// <returns>The size of the gzip-compressed metrics in bytes.</returns>
-    private static int Compress(MetricsBody page) =>
+    private static long Compress(MetricsBody page) =>
         MetricsEndpoint.Render(page, MetricsFormat.Text004, gzip: true).Length;
 
     private static double Measure(Action work)
