@@ -289,20 +289,14 @@ groups:
   - record: cubefs_cluster:clustermgr_unwatched:bool
     expr: last_over_time(cubefs_cluster:clustermgr_watched:bool[1d]) == 1 unless cubefs_cluster:clustermgr_watched:bool
 
-  # The number of clusters that have lost their exporter together: all of them, or more than three, as with a
-  # dead shard.
-  - record: cubefs_cluster:clustermgr_unwatched:count
-    expr: |
-      label_replace(count(cubefs_cluster:clustermgr_unwatched:bool) > 1
-        unless count(cubefs_cluster:clustermgr_watched:bool == 1), "cubefs_cluster", "all clusters", "", "")
-      or on () label_replace(count(cubefs_cluster:clustermgr_unwatched:bool) > 3,
-        "cubefs_cluster", "several clusters", "", "")
-
-  # A site may route by cluster, so only a large number of clusters is merged into one alert.
+  # A site may route by cluster, so only a large number of clusters is merged into one alert, as with a dead shard.
   - alert: ClustermgrExporterAbsent
     expr: |
       label_replace(label_replace(max by (cubefs_cluster) (
-        cubefs_cluster:clustermgr_unwatched:count > 20 # threshold: clusters
+        (label_replace(count(cubefs_cluster:clustermgr_unwatched:bool)
+            unless count(cubefs_cluster:clustermgr_watched:bool == 1), "cubefs_cluster", "all clusters", "", "")
+          or on () label_replace(count(cubefs_cluster:clustermgr_unwatched:bool),
+            "cubefs_cluster", "several clusters", "", "")) > 20 # threshold: clusters
       or on () cubefs_cluster:clustermgr_unwatched:bool
       or cubefs_cluster:clustermgr_unwatched:bool
         and on (cubefs_cluster) ALERTS{alertname="ClustermgrExporterAbsent",alertstate="firing"}

@@ -15,7 +15,6 @@ internal static class TicketRules
         "cluster:clustermgr_retired:bool",
         "cubefs_cluster:clustermgr_watched:bool",
         "cubefs_cluster:clustermgr_unwatched:bool",
-        "cubefs_cluster:clustermgr_unwatched:count",
     ];
 
     private const string File = "tickets.yaml";

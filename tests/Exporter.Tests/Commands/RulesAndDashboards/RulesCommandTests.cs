@@ -12,7 +12,7 @@ public sealed class RulesCommandTests
     [Fact]
     public void ASiteCanRaiseTheNumberOfClustersThatKeepTheirOwnExporterAbsent() =>
         Assert.Contains(
-            "unwatched:count > 500 #",
+            ")) > 500 # threshold: clusters",
             Print("--set=ExporterAbsent.clusters=500"),
             StringComparison.Ordinal
         );
