@@ -12,6 +12,7 @@ public sealed partial class ChinesePagesTests
     [
         "clustermgr-exporter history --changes",
         "clustermgr-exporter",
+        "disk show",
         "connection refused",
         "no answer within",
         "blobnode",
