@@ -1,7 +1,7 @@
 namespace ClustermgrExporter.Benchmarks.Polling;
 
-/// <summary>Measures the total cost of monitoring 1, 300 and 1,000 clusters: the exporter, and a Prometheus that
-/// scrapes it every 10 s and evaluates the shipped rules.</summary>
+/// <summary>Measures the total cost of monitoring 1, 300 and 1,000 clusters: the exporter with its default
+/// settings, and a Prometheus that scrapes it every 10 s and evaluates the shipped rules.</summary>
 internal static class SiteBenchmark
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -11,7 +11,7 @@ internal static class SiteBenchmark
         foreach (var clusters in (int[])[1000, 300, 1]) // largest first, while all ports are free
         {
             await using var fleet = new FleetProcesses();
-            await fleet.StartAsync(clusters, ct);
+            await fleet.StartAsync(clusters, "", ct);
             await using var exporter = await PublishedExporter.StartAsync(fleet.Config, ct);
             await exporter.ReadyAsync(TimeSpan.FromSeconds(120), ct);
             await Task.Delay(TimeSpan.FromSeconds(75), ct); // warm-up: every kind of poll has run

@@ -14,7 +14,7 @@ internal static class VersusBenchmark
             return false;
         }
         await using var fleet = new FleetProcesses();
-        await fleet.StartAsync(Clusters, ct);
+        await fleet.StartAsync(Clusters, "poll_interval: 15s\n", ct);
         var config = fleet.Config;
         if (!await CompareAsync("members answer", config, membersUp: 3 * Clusters, ct))
         {

@@ -39,8 +39,10 @@ internal sealed class FleetProcesses : IAsyncDisposable
         return false;
     }
 
-    public async Task StartAsync(int clusters, CancellationToken ct)
+    /// <param name="settings">YAML lines to put at the top of the configuration file.</param>
+    public async Task StartAsync(int clusters, string settings, CancellationToken ct)
     {
+        await File.WriteAllTextAsync(Config, $"{settings}clusters:\n", ct);
         foreach (var (index, part) in Enumerable.Range(0, clusters).Chunk(ClustersEach).Index())
         {
             var listed = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -54,9 +56,7 @@ internal sealed class FleetProcesses : IAsyncDisposable
             var yaml = await File.ReadAllTextAsync(await listed.Task.WaitAsync(TimeSpan.FromMinutes(2), ct), ct);
             await File.AppendAllTextAsync(
                 Config,
-                index == 0
-                    ? yaml
-                    : yaml.Split("clusters:\n")[1].Replace("name: ", $"name: {index}-", StringComparison.Ordinal),
+                yaml.Split("clusters:\n")[1].Replace("name: ", $"name: {index}-", StringComparison.Ordinal),
                 ct
             );
         }
