@@ -55,16 +55,36 @@ internal sealed class HostSweep(
     private async Task<ProbeHistory> ProbeFirstAsync(HostRecord host)
     {
         var retryAt = clock.Now + ProbeCollector.RetryAfter;
-        var probes = await ProbeAsync(host);
+        var first = ProbeAsync(host);
+        var early = RetryEarlyAsync(host, first);
+        var probes = await first;
         if (probes.IsUndecided)
         {
-            _retries.Enqueue(RetryAsync(host with { Probes = probes }, retryAt));
+            _retries.Enqueue(RetryAsync(host with { Probes = probes }, retryAt, early));
         }
         return probes;
     }
 
-    private async Task RetryAsync(HostRecord host, DateTimeOffset at)
+    /// <summary>Retries while the first probe is still waiting, as if that probe could not connect. Returns null if it
+    /// has ended, or if no blobnode has responded yet.</summary>
+    private async Task<ProbeHistory?> RetryEarlyAsync(HostRecord host, Task first)
     {
+        await clock.DelayAsync(ProbeCollector.RetryAfter, ct);
+        var assumed = host with { Probes = host.Probes.Add(new(ProbeOutcome.Unreachable), [], clock.Now) };
+        return first.IsCompleted || !_isReached.Task.IsCompleted
+            ? null
+            : await budget.RunOneAsync(() => probe(assumed), ct);
+    }
+
+    /// <summary>The early retry counts only if neither probe could connect: a process must stall for two whole timeouts
+    /// to be called hung.</summary>
+    private async Task RetryAsync(HostRecord host, DateTimeOffset at, Task<ProbeHistory?> early)
+    {
+        if (IsUnreachable(host.Probes) && await early is { } confirmed && IsUnreachable(confirmed))
+        {
+            Store(host, confirmed);
+            return;
+        }
         var wait = at - clock.Now;
         await clock.DelayAsync(wait > TimeSpan.Zero ? wait : TimeSpan.Zero, ct);
         await budget.RunOneAsync(() => ProbeAsync(host), ct);
@@ -73,11 +93,19 @@ internal sealed class HostSweep(
     private async Task<ProbeHistory> ProbeAsync(HostRecord host)
     {
         var probes = await probe(host);
+        Store(host, probes);
+        return probes;
+    }
+
+    private void Store(HostRecord host, ProbeHistory probes)
+    {
         _results.AddOrUpdate(host.Url, (host, probes), (_, first) => (first.Host, probes));
         if (host.IsBlobnode && probes.HasAnswered)
         {
             _isReached.TrySetResult(true);
         }
-        return probes;
     }
+
+    private static bool IsUnreachable(ProbeHistory probes) =>
+        probes is { Last: ProbeOutcome.Unreachable, MayBeHung: false };
 }

@@ -13,23 +13,40 @@ public sealed class UnreachableRackTests : IDisposable
     public void Dispose() => _cli.Dispose();
 
     [Fact]
-    public void DiskShowTakesTwoTimeouts()
+    public void DiskShowOverlapsTheTwoTimeouts()
     {
         _cli.Network = cluster => new DroppingHandler(cluster, [.. Rack], []);
         var began = _cli.Clock.GetUtcNow();
 
         Assert.Equal(1, _cli.Run("disk show 1").Exit);
 
-        Assert.InRange((_cli.Clock.GetUtcNow() - began).TotalSeconds, 6, 10);
+        Assert.InRange((_cli.Clock.GetUtcNow() - began).TotalSeconds, 4, 5.9);
     }
 
     [Fact]
-    public void StatusConfirmsEachUnreachableHostWithinTwoTimeouts()
+    public void StatusConfirmsEachUnreachableHostInLessThanTwoTimeouts()
     {
         var (failed, took) = RunStatus(Rack);
 
         Assert.Equal(Rack.Order(), failed.Order());
-        Assert.InRange(took.TotalSeconds, 6, 10);
+        Assert.InRange(took.TotalSeconds, 4, 5.9);
+    }
+
+    [Theory]
+    [InlineData(2, 0)]
+    [InlineData(60, 1)]
+    public void AProcessIsHungOnlyAfterTwoWholeTimeouts(int seconds, int hung)
+    {
+        _cli.Pass(10);
+        _cli.Break("process 1 hung");
+        using var recovery = _cli.Clock.CreateTimer(
+            _ => _cli.Break("process 1 none"),
+            null,
+            TimeSpan.FromSeconds(seconds),
+            Timeout.InfiniteTimeSpan
+        );
+
+        Assert.Equal(hung, RunStatus().Failed.Count);
     }
 
     [Fact]
