@@ -15,6 +15,9 @@ public sealed class AffectedVolumes
     /// <summary>The allowance of extra requests for fetching volumes if the cluster has several code modes.</summary>
     private const int ExtraRequests = 15;
 
+    /// <summary>A batch of a scan and its pause take at least as long as this many unit lists.</summary>
+    private const int ListsPerBatch = 5;
+
     /// <summary>The largest gap between volume IDs in one request. Each volume in the gap costs database
     /// reads.</summary>
     private const int MaxGap = 4;
@@ -43,7 +46,7 @@ public sealed class AffectedVolumes
         bool IsAffected(ulong disk) => leaving.Contains(disk) || _map.Unavailable.ContainsKey(disk);
     }
 
-    /// <summary>Returns null if a full scan takes fewer requests, or if disks or code modes are unknown.</summary>
+    /// <summary>Returns null if a full scan is faster, or if disks or code modes are unknown.</summary>
     /// <param name="units">The lists that it has read already cost no request.</param>
     public static AffectedVolumes? Choose(DiskAnalysis analysis, IReadOnlySet<ulong> leaving, UnitReader units)
     {
@@ -60,7 +63,9 @@ public sealed class AffectedVolumes
         var affected = new AffectedVolumes(analysis, normal, leaving);
         var batches = analysis.Statistics?.Volumes?.Total / ClustermgrClient.BatchSize;
         var unread = affected._hosts.Keys.Count(disk => !units.Lists.ContainsKey(disk));
-        return unread + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches ? affected : null;
+        return (unread / ListsPerBatch) + (snapshot.CodeModes.Only is null ? ExtraRequests : 0) < batches
+            ? affected
+            : null;
     }
 
     /// <param name="onBatch">Receives each volume with a unit on a removed or unwritable disk. A volume that was not

@@ -84,6 +84,20 @@ public sealed class LargeClusterTests
     }
 
     [Fact]
+    public void DiskShowDoesNotScanAllVolumesWhileManyHostsAreDown()
+    {
+        using var cli = new AdminCliFixture(ManyVolumes);
+        List<string> requests = [];
+        cli.Network = cluster => new RequestRecorder(cluster) { Requests = requests };
+        cli.Break(string.Join("; ", Enumerable.Range(1, 11).Select(host => $"host {host} off")));
+        cli.Pass(400);
+
+        Assert.Equal(1, cli.Run("disk show 100").Exit);
+
+        Assert.InRange(CountListedVolumes(requests), 0, ManyVolumes.Volumes / 10);
+    }
+
+    [Fact]
     public void DiskBrokenReadsOnlyTheDisksVolumesWhileHostsAreUnverified()
     {
         using var cli = new AdminCliFixture(ManyVolumes);
@@ -94,11 +108,8 @@ public sealed class LargeClusterTests
 
         cli.Run("disk broken 1 --dry-run");
 
-        var rows = requests
-            .Where(path => path.StartsWith("/volume/list", StringComparison.Ordinal))
-            .Sum(path => int.Parse(Regex.Match(path, @"count=(\d+)").Groups[1].Value, CultureInfo.InvariantCulture));
         Assert.Contains("units of volumes will be moved", cli.Screen, StringComparison.Ordinal);
-        Assert.InRange(rows, 1, ManyVolumes.Volumes / 10);
+        Assert.InRange(CountListedVolumes(requests), 1, ManyVolumes.Volumes / 10);
     }
 
     [Fact]
@@ -201,6 +212,11 @@ public sealed class LargeClusterTests
     [Fact]
     public void ProgressNeverExceedsItsTotalWhileVolumesAreCreated() =>
         Assert.Equal("46499 of 46499 volumes scanned", StatusScan.DescribeProgress(46499, 44720));
+
+    private static int CountListedVolumes(List<string> requests) =>
+        requests
+            .Where(path => path.StartsWith("/volume/list", StringComparison.Ordinal))
+            .Sum(path => int.Parse(Regex.Match(path, @"count=(\d+)").Groups[1].Value, CultureInfo.InvariantCulture));
 
     private static StatusReport Judge(AdminCliFixture cli, Removal removal, bool scans) =>
         new StatusCliFixture(cli.Clock) { Scans = scans }.Judge(
