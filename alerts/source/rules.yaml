@@ -212,7 +212,7 @@ groups:
 
   # Dead hosts and faulty members make clustermgr report no space, and have their own pages. A cluster that
   # is read-only on all members needs no space.
-  # A single large import looks like a day's growth, so above 30% only growth that has lasted 30 hours counts, and
+  # A single large import looks like a day's growth, so above 30% only growth that has lasted two days counts, and
   # at most 15% a day.
   # The last forecast is for a runaway client: even the slowest of the last three hours fills the space in thirteen.
   - alert: ClustermgrWritableSpaceCritical
@@ -223,8 +223,9 @@ groups:
         or cubefs_cluster_node_type:clustermgr_space_judged:ratio < 2 # threshold: days
           * (last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d])
               and cubefs_cluster_node_type:clustermgr_space_judged:ratio < 0.3
-            or min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[30h]) < 0.15
-            or min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[30h]) * 0 + 0.15)
+            or (min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[2d]) < 0.15
+                or min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[2d]) * 0 + 0.15)
+              and last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1d[1d] offset 47h))
         or cubefs_cluster_node_type:clustermgr_space_judged:ratio
           < 13 * min_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[150m])
           and last_over_time(cubefs_cluster_node_type:clustermgr_space_filled:ratio1h[1h] offset 150m))

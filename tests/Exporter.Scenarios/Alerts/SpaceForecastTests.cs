@@ -68,13 +68,16 @@ public sealed class SpaceForecastTests
     }
 
     [Theory]
-    [InlineData(7, 80, 6, 2, false)] // one import
-    [InlineData(4, 65, 7.5, 2, false)]
-    [InlineData(1, 45, 25.0 / 24, 24, true)] // a day's growth of 25%, with 20% left
+    [InlineData(7, 80, 6, 50, 2, false)] // one import
+    [InlineData(7, 80, 6, 3, 2, false)] // on the first day of the samples
+    [InlineData(7, 80, 2.5, 50, 12, false)]
+    [InlineData(4, 65, 7.5, 50, 2, false)]
+    [InlineData(1, 45, 25.0 / 24, 50, 24, true)] // a day's growth of 25%, with 20% left
     public void AnOwnThresholdInDaysIgnoresOneImportAndKeepsFastGrowth(
         int days,
         double writable,
         double perHour,
+        int from,
         int hours,
         bool pages
     )
@@ -83,7 +86,7 @@ public sealed class SpaceForecastTests
             .Read()
             .Replace("< 2 # threshold: days", $"< {days} # threshold: days", StringComparison.Ordinal);
 
-        var alerts = Scrape(96, Fill(writable, at => at >= 50 && at < 50 + hours ? perHour : 0))
+        var alerts = Scrape(96, Fill(writable, at => at >= from && at < from + hours ? perHour : 0))
             .EvaluateApart(SelectRules(AlertRules.Parse(text, "rules.yaml")));
 
         Assert.Equal(pages, alerts.Firings.Any(alert => alert.Alert == Page));
