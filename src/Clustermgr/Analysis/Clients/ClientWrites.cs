@@ -91,11 +91,8 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
             _ when !hasDisks || space?.Writable is null => allowed.CanWrite ? null : allowed,
             { Writable: > 0 } => FindVolumeShortage(analysis, reading) ?? allowed,
             _ when reading.Raft.Leader == 0 => Cannot(WriteObstacle.CutOff),
-            // A cluster that is closed on purpose needs no space.
-            _ when space.Reserved > 0 || space.Idcs.Any(IsFull) => analysis.Snapshot.IsReadOnly
-                ? allowed
-                : Cannot(WriteObstacle.Space),
-            _ when analysis.Snapshot.IsReadOnly && !space.Idcs.Any(idc => analysis.CountUnusable(idc) > 0) => allowed,
+            _ when analysis.Snapshot.IsReadOnly && !LacksHosts(analysis, space) => allowed,
+            _ when !analysis.Snapshot.IsReadOnly && LacksSpace(space) => Cannot(WriteObstacle.Space),
             _ => new(WriteObstacle.Hosts, FindIdcsWithoutHosts(analysis, space)),
         };
     }
@@ -126,6 +123,13 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     }
 
     private static ClientWrites Cannot(WriteObstacle obstacle) => new(obstacle, []);
+
+    /// <summary>A cluster that is closed on purpose needs no space, but it needs its hosts. If it is full, it reports no
+    /// writable space anyway, so only the loss of most of an IDC counts.</summary>
+    private static bool LacksHosts(DiskAnalysis analysis, SpaceReading space) =>
+        space.Idcs.Any(idc => analysis.CountUnusable(idc) > (LacksSpace(space) ? idc.Available / 2 : 0));
+
+    private static bool LacksSpace(SpaceReading space) => space.Reserved > 0 || space.Idcs.Any(IsFull);
 
     private static bool IsFull(IdcReading idc) =>
         idc is { Available: > 0, ChunksFree: { } free, Chunks: { } chunks } && free < chunks * FullBelow;

@@ -115,10 +115,12 @@ internal sealed class PageFinder(
         page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && page.Needs(ConditionKind.ProxiesDown);
 
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
-    /// could. One blobnode cannot, unless its IDC has no spare.</summary>
+    /// could. One blobnode cannot, unless its IDC has no spare. A cluster that is read-only on purpose has no
+    /// fault.</summary>
     private IEnumerable<PageCandidate> FindSecondCauses() =>
         from incident in before.IsOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
         where !incident.FailsClients && incident.CanExplain(ConditionKind.ClientsCannotWrite)
+        where !(analysis.Snapshot.IsReadOnly && incident.CanExplain(ConditionKind.ReadOnlyMember))
         where
             incident.Page is PageKind.MemberFault or PageKind.OutOfSpace
             || (incident.Page == PageKind.HostsDown && _storage.MayHostsFailClients)
