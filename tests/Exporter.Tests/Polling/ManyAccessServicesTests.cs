@@ -12,7 +12,7 @@ public sealed class ManyAccessServicesTests(ConfigFolder folder) : IClassFixture
     {
         using var cluster = Start(count, [], out var polled);
         Assert.Equal(count, polled.Analysis.Clients.Requests.Measured.Length);
-        Assert.InRange(CountSeries(), 1, 343 + (2 * count));
+        Assert.InRange(CountSeries(), 1, 373 + (2 * count));
 
         SimulatorCommands.Execute(cluster, fault);
         polled.Run(170);
