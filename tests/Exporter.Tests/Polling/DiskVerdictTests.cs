@@ -68,7 +68,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
     [InlineData(
         ServerVersion.Master2025,
         "process 2 signin",
-        "has no counters of the disk",
+        "is too large or invalid",
         Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
