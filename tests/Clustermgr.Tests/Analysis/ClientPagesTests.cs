@@ -101,5 +101,107 @@ public sealed class ClientPagesTests
     public void ASecondFaultDuringAnOutagePagesToo(string script, string timeline) =>
         Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
 
+    [Theory]
+    [InlineData("15 canary=put, 120", "")]
+    [InlineData("60 canary=put, 180", "15 +AllClientsFail requests (Cluster), 165 -AllClientsFail requests")]
+    [InlineData("60 canary=get, 180", "15 +AllClientsFail requests (Cluster), 165 -AllClientsFail requests")]
+    [InlineData(
+        "15 canary=put, 15, 15 canary=put, 180",
+        "30 +AllClientsFail requests (Cluster), 150 -AllClientsFail requests"
+    )]
+    [InlineData("90 down=1 canary=put", "15 +HostsDown z1 (Cluster)")]
+    [InlineData("90 full canary=put", "15 +OutOfSpace disks_full (Cluster)")]
+    [InlineData("90 full canary=get", "15 +AllClientsFail requests (Cluster)")]
+    public void ACanaryPagesAfterTwoFailuresUnlessACauseExplainsThem(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("90 canary=put dead=0", "15 +SomeClientsFail access0:9500 (Local)")]
+    [InlineData("75 dead=0 dns, 60", "")]
+    [InlineData("150 dead=0 dns", "120 +SomeClientsFail access0:9500 (Local)")]
+    public void ADeadAccessServicePagesSoonerWithACanaryAndLaterFromDns(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData(
+        "30 dead=0, 30, 30 dead=0, 30, 30 dead=0, 30, 30 dead=0, 240",
+        "195 +SomeClientsFail access0:9500 (Local), 270 -SomeClientsFail access0:9500"
+    )]
+    [InlineData("30 stuck=0, 30, 30 stuck=0, 30, 30 stuck=0", "135 +SomeClientsFail access0:9500 (Local)")]
+    [InlineData("30 stuck=0, 150, 30 stuck=0, 150, 30 stuck=0", "375 +SomeClientsFail access0:9500 (Local)")]
+    [InlineData(
+        "30 proxy=0, 150, 30 proxy=0, 150, 30 proxy=0, 240",
+        "375 +SomeClientsFail proxies of z0 (Local), 585 -SomeClientsFail proxies of z0"
+    )]
+    public void ShortOutagesOfOneProcessAddUp(string script, string timeline) => Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData(
+        "735 proxy=0 some-writes=1",
+        "60 +SomeClientsFail proxies of z0 (Local), " + "720 +SomeClientsFail requests through access1:9500 (Local)"
+    )]
+    [InlineData(
+        "735 hung=121 some-writes=1",
+        "30 +DiskHung disk 121, 720 +SomeClientsFail requests through access1:9500 (Local)"
+    )]
+    [InlineData("90 some-writes=1 down=10", "60 +HostsDown 10.1.1.0:8889 (Cluster)")]
+    [InlineData(
+        "90 proxy=0, 90 proxy=0 stopped=2 stopped=3 some-writes=1, 120 some-writes=1",
+        "60 +SomeClientsFail proxies of z0 (Local), 120 +QuorumDown (Cluster), 240 -QuorumDown, "
+            + "240 -SomeClientsFail proxies of z0, 270 +SomeClientsFail requests through access1:9500 (Local)"
+    )]
+    public void ACausePostponesThePageOfOneServiceByElevenMinutesAtMost(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script, accessServices: 9).Timeline);
+
+    [Theory]
+    [InlineData(
+        "90 writes, 45 stopped=2 stopped=3, 45, 45 stopped=2 stopped=3, 45, 45 stopped=2 stopped=3, 45, "
+            + "45 stopped=2 stopped=3, 120",
+        "45 +AllClientsFail requests (Cluster), 120 +QuorumDown (Cluster), 465 -QuorumDown, "
+            + "480 -AllClientsFail requests"
+    )]
+    [InlineData(
+        "30 proxy=0, 45, 30 proxy=0, 45, 30 proxy=0, 45, 780 proxy=0 writes=0, 45, 30 proxy=0, 45, "
+            + "30 proxy=0, 45, 30 proxy=0, 120",
+        "150 +SomeClientsFail proxies of z0 (Local), 750 +SomeClientsFail requests (Cluster), "
+            + "1290 -SomeClientsFail proxies of z0, 1305 -SomeClientsFail requests"
+    )]
+    // The proxies of one IDC cannot be why all clients have failed.
+    [InlineData(
+        "30 proxy=0, 45, 30 proxy=0, 45, 30 proxy=0, 45, 780 proxy=0 writes, 45, 30 proxy=0, 45, "
+            + "30 proxy=0, 45, 30 proxy=0, 120",
+        "150 +SomeClientsFail proxies of z0 (Local), 750 +AllClientsFail requests (Cluster), "
+            + "1110 -AllClientsFail requests, 1290 -SomeClientsFail proxies of z0"
+    )]
+    public void ThePageAboutRequestsWaitsForACauseThatKeepsReturning(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData(
+        "90 proxy=0, 90 proxy=0 down=10 down=20",
+        "60 +SomeClientsFail proxies of z0 (Local), 165 +HostsDown 10.1.1.0:8889 (Cluster), "
+            + "165 +HostsDown 10.1.2.0:8889 (Cluster)"
+    )]
+    [InlineData("90 down=1, 90 down=1 read-only=2", "75 +HostsDown z1 (Cluster), 165 +MemberFault b (Local)")]
+    [InlineData("90 frozen=2, 90 frozen=2 down=1", "30 +MemberFault b (Cluster), 165 +HostsDown z1 (Cluster)")]
+    // A cluster that is read-only on all members is so on purpose.
+    [InlineData("180 read-only full", "")]
+    [InlineData("180 read-only down=1", "75 +HostsDown z1 (Cluster)")]
+    public void DuringAnOutageEachFaultPagesThatCouldFailClients(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData(
+        "660 stopped=2, 90 stopped=2 stopped=3, 90 stopped=2",
+        "630 +MemberFault b, 690 +QuorumDown (Cluster), 810 -QuorumDown"
+    )]
+    [InlineData(
+        "90 frozen=2, 45 frozen=2 election, 30 frozen=2, 45 frozen=2 election, 30 frozen=2, "
+            + "45 frozen=2 election, 30 frozen=2",
+        "30 +MemberFault b (Cluster)"
+    )]
+    public void AMemberPagesUnderItsNameAndItsElectionsAddNoPage(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
     private static string Play(string script) => PagedCluster.Play(script, accessServices: 2).Timeline;
 }

@@ -87,6 +87,24 @@ public sealed class PageVotesTests
         Assert.Equal((PageState.Held, false), (page.State, page.HasVote));
     }
 
+    [Theory]
+    [InlineData("1200, 90 writes, 300", "AllClientsFail requests", "0 False, 1395 True, 1470 False")]
+    // A replica may hold the page for longer: it saw waves before this process began, or the same waves.
+    [InlineData("90 writes, 300", "AllClientsFail requests", "0 False, 195 True")]
+    [InlineData(
+        "1200, 90 writes, 240, 90 writes, 600",
+        "AllClientsFail requests",
+        "0 False, 1395 True, 1470 False, 1980 True"
+    )]
+    [InlineData("1200, 90 down=1 writes, 300", "HostsDown z1", "0 False, 1350 True")]
+    public void AResolvedPageAboutRequestsOverrulesOthersOnlyBriefly(string script, string page, string votes) =>
+        Assert.Equal(
+            votes,
+            PagedCluster
+                .Play(script, accessServices: 2)
+                .Trace(paging => paging.Clear.Select(PagedCluster.Name).Contains(page))
+        );
+
     private static string FindUndecided(PageList paging) =>
         string.Join(' ', Enum.GetValues<PageKind>().Where(kind => !paging.Clear.Contains(new PageKey(kind))));
 }

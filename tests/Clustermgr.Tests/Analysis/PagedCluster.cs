@@ -1,4 +1,5 @@
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Sidecars;
 using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
@@ -7,11 +8,14 @@ namespace Clustermgr.Tests.Analysis;
 /// of two blobnodes with two disks. Blobnode 12 is the third of z1, at 10.1.1.2, and has the disks 121 and 122.
 /// </summary>
 /// <remarks>A script has phases such as "60 down=1 proxy=0, 120": seconds, and the faults that hold meanwhile. A fault
-/// selects the things whose number begins with its value, so down=1 stops all blobnodes of z1.</remarks>
+/// selects the things whose number begins with its value, so down=1 stops all blobnodes of z1. The words dns and canary
+/// also give the whole script access services from DNS, and a canary.</remarks>
 internal sealed class PagedCluster
 {
     private const int Round = 15,
         WarmUp = 180;
+
+    private const string Canary = "access0:9500";
 
     private static readonly DiskReading[] Disks =
     [
@@ -45,10 +49,11 @@ internal sealed class PagedCluster
     private readonly ClusterTracker _tracker = new(ClusterMemory.None);
     private readonly Dictionary<ulong, long> _operations = [];
     private readonly List<string> _changes = [];
+    private readonly List<(int Seconds, PageList Paging)> _rounds = [];
     private string[] _faults = [];
     private int _seconds = -WarmUp;
 
-    private PagedCluster(int accessServices, ExporterRole role) =>
+    private PagedCluster(int accessServices, ExporterRole role, string script) =>
         Analysis = new(
             Of(
                 new AnalysisSettings(new() { SchedulerInterval = TimeSpan.FromSeconds(30) }) { Role = role },
@@ -64,7 +69,11 @@ internal sealed class PagedCluster
                     {
                         Listing = new([1], []),
                     },
-                ]),
+                ])
+                {
+                    AreFromDns = script.Contains("dns", StringComparison.Ordinal),
+                },
+                Canaries = script.Contains("canary", StringComparison.Ordinal) ? [new(Canary)] : [],
             }
         );
 
@@ -78,7 +87,7 @@ internal sealed class PagedCluster
     /// <summary>Plays the script after three healthy minutes.</summary>
     public static PagedCluster Play(string script, int accessServices = 0, ExporterRole? role = null)
     {
-        var cluster = new PagedCluster(accessServices, role ?? new CentralExporter());
+        var cluster = new PagedCluster(accessServices, role ?? new CentralExporter(), script);
         foreach (var words in $"{WarmUp}, {script}".Split(", ").Select(phase => phase.Split(' ')))
         {
             cluster._faults = words[1..];
@@ -93,11 +102,25 @@ internal sealed class PagedCluster
 
     public static string Name(PageKey key) => $"{key.Kind} {key.Subject}".TrimEnd();
 
+    /// <summary>Returns each new value of something about the pages, with its time. Null values are left out.</summary>
+    public string Trace(Func<PageList, object?> select) =>
+        string.Join(
+            ", ",
+            _rounds
+                .Select(round => (round.Seconds, Text: $"{select(round.Paging)}"))
+                .Aggregate(ImmutableList<(int Seconds, string Text)>.Empty, (changes, round) =>
+                    changes.LastOrDefault().Text == round.Text ? changes : changes.Add(round)
+                )
+                .Where(change => change.Text.Length > 0)
+                .Select(change => $"{change.Seconds} {change.Text}")
+        );
+
     private void Poll()
     {
         var before = Analysis.Paging;
-        var snapshot = ReadAccess(ReadHosts(ReadDisks(ReadMembers(Analysis.Snapshot))));
+        var snapshot = ReadSidecar(RunCanary(ReadAccess(ReadHosts(ReadDisks(ReadMembers(Analysis.Snapshot))))));
         Analysis = _tracker.Advance(Analysis, snapshot with { At = Now });
+        _rounds.AddRange(_seconds < 0 ? [] : [(_seconds, Analysis.Paging)]);
         _changes.AddRange([
             .. from page in Analysis.Paging.Open
             where !before.IsOpen(page.Key)
@@ -147,7 +170,11 @@ internal sealed class PagedCluster
             ).WithSpace(idcs);
             // EC6P3 needs three blobnodes in each IDC.
             var isFull = Has("full", $"{node}") || idcs.Any(idc => idc.Expired > 2);
-            reading = reading with { Blobnodes = reading.Blobnodes! with { Writable = isFull ? 0 : 400 } };
+            reading = reading with
+            {
+                ReadOnly = Has("read-only", $"{node}"),
+                Blobnodes = reading.Blobnodes! with { Writable = isFull ? 0 : 400 },
+            };
             snapshot = snapshot.Apply(
                 (int)node - 1,
                 IsRunning(node) ? Ok(reading, _seconds + WarmUp)
@@ -177,6 +204,14 @@ internal sealed class PagedCluster
         foreach (var host in normal.Where(disk => !Has("down", disk)).GroupBy(disk => disk.Host))
         {
             counters = counters.Add(host.Key, host.ToDictionary(disk => disk.Id, Count), Now);
+        }
+        foreach (var disk in normal.Where(disk => Has("unread", disk)))
+        {
+            var (known, io) = (counters.ByHost[disk.Host], counters.Find(disk.Host, disk.Id)!);
+            counters = counters with
+            {
+                ByHost = counters.ByHost.SetItem(disk.Host, known.Replace(io, io with { ReadFailure = "timeout" })),
+            };
         }
         snapshot = snapshot.Apply(new HostChunks(Now, Now).Add(new([.. normal], 0), Now).Complete(Now));
         snapshot = Has("no-lists")
@@ -229,30 +264,74 @@ internal sealed class PagedCluster
     private ClusterSnapshot ReadAccess(ClusterSnapshot snapshot) =>
         snapshot with
         {
-            Access = new([
-                .. from access in snapshot.Access.All
-                let number = access.Url.Host[^1..]
-                let probed = access with
-                {
-                    Probes = access.Probes.Add(new(Probe(Has("dead", number))), [], Now),
-                }
-                let counters = new AccessCounters(
-                    Add(
-                        access.Counters?.Writes,
-                        Has("writes", number) ? 100
-                            : Has("some-writes", number) ? 30
-                            : 0
-                    ),
-                    Add(access.Counters?.Reads, Has("reads", number) ? 100 : 0),
-                    0,
-                    1
-                )
-                {
-                    HasSuccesses = true,
-                }
-                select Has("dead", number) ? probed : probed.Add(counters, Now, Now),
-            ]),
+            Access = snapshot.Access with
+            {
+                All =
+                [
+                    .. from access in snapshot.Access.All
+                    let number = access.Url.Host[^1..]
+                    let probed = access with
+                    {
+                        Probes = access.Probes.Add(
+                            new(Has("stuck", number) ? ProbeOutcome.Hung : Probe(Has("dead", number))),
+                            [],
+                            Now
+                        ),
+                    }
+                    let counters = new AccessCounters(
+                        Add(
+                            access.Counters?.Writes,
+                            Has("writes", number) ? 100
+                                : Has("some-writes", number) ? 30
+                                : 0
+                        ),
+                        Add(access.Counters?.Reads, Has("reads", number) ? 100 : 0),
+                        0,
+                        1
+                    )
+                    {
+                        HasSuccesses = true,
+                    }
+                    select Has("dead", number) || Has("stuck", number) ? probed : probed.Add(counters, Now, Now),
+                ],
+            },
         };
+
+    private ClusterSnapshot RunCanary(ClusterSnapshot snapshot)
+    {
+        var isLeaderless = Analysis.Diagnosis.IsLeaderlessForClients;
+        return snapshot
+            .ApplyCanary(Canary, null, CanaryStep.Put, Attempt("put"), isLeaderless)
+            .ApplyCanary(Canary, null, CanaryStep.Get, Attempt("get"), isLeaderless);
+
+        CanaryAttempt Attempt(string step) =>
+            new(Now, default, Has("canary", step) ? "broken" : "") { IsAnswered = true };
+    }
+
+    /// <summary>With "clear=quorum_down", the sidecar of member a votes 0 on that kind of page.</summary>
+    private ClusterSnapshot ReadSidecar(ClusterSnapshot snapshot)
+    {
+        PageLabels[] clear =
+        [
+            .. from word in _faults
+            where word.StartsWith("clear=", StringComparison.Ordinal)
+            select new PageLabels(word["clear=".Length..], "", "", ""),
+        ];
+        return snapshot with
+        {
+            Sidecars = clear is []
+                ? []
+                :
+                [
+                    new(
+                        "a",
+                        1,
+                        SidecarState.Voting,
+                        new("prod", 9998, clear, [], [], PolledAt: "now", Access: [], NodeId: "1")
+                    ),
+                ],
+        };
+    }
 
     private static RequestCount Add(RequestCount? before, int failed) =>
         new((before?.Succeeded ?? 0) + 100 - failed, (before?.Failed ?? 0) + failed);

@@ -72,6 +72,37 @@ public sealed class SidecarPagesTests
         Assert.Equal(named, new SidecarPages(snapshot).NameOwnHost($"through {access.Name}"));
     }
 
+    [Theory]
+    [InlineData("90 hung=121, 30 hung=121 unread=121", "30 Firing True, 90 Held False")]
+    [InlineData("90 hung=12, 30 hung=12 unread=122", "30 Firing True, 90 Held False")]
+    [InlineData("90 hung=121, 30 hung=121 unread=122", "30 Firing True")]
+    public void AHungDiskIsHeldWithoutAVoteWhileItsCountersCannotBeRead(string script, string states) =>
+        Assert.Equal(
+            states,
+            Play(script).Trace(paging => paging.Open is [var page] ? $"{page.State} {page.HasVote}" : null)
+        );
+
+    [Theory]
+    [InlineData("90 down=1 writes, 30 down=1 writes clear=hosts_down", false)]
+    [InlineData("90 down=1 writes, 30 election", false)]
+    [InlineData("90 down=1 writes, 30 election clear=hosts_down", true)]
+    public void APeersVoteOnAWholeKindOverrulesOnlyAPageThatThisSidecarCannotSee(string script, bool isOverruled) =>
+        Assert.Equal(
+            isOverruled,
+            Play(script).Analysis.Paging.Open.Single(page => page.Key.Kind == PageKind.HostsDown).IsOverruled
+        );
+
+    [Fact]
+    public void ASidecarThatIsCutOffOverrulesOnlyWhatItInfersFromTheMembers()
+    {
+        var sidecar = new SidecarPages(Play(CutOff).Analysis.Snapshot);
+
+        Assert.True(sidecar.IsOverruled(new(PageKind.MemberFault, "a")));
+        Assert.True(sidecar.IsOverruled(new(PageKind.AllClientsFail, "clients")));
+        Assert.False(sidecar.IsOverruled(new(PageKind.AllClientsFail, "requests")));
+        Assert.False(new SidecarPages(Play("15").Analysis.Snapshot).IsOverruled(new(PageKind.MemberFault, "a")));
+    }
+
     private static PagedCluster Play(string script) =>
         PagedCluster.Play(script, accessServices: 2, new SidecarWithPeers("c"));
 }

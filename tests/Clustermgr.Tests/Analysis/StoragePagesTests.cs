@@ -82,4 +82,59 @@ public sealed class StoragePagesTests
         Assert.Equal(title, page.Title);
         Assert.Equal(countsDisks, page.Advice.Contains("disks of this host are affected", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData(
+        "30 broken=121 broken=131, 30 broken=131, 120",
+        "0 +DiskBroken disk 121, 0 +DiskBroken disk 131, 120 -DiskBroken disk 121, 120 -DiskBroken disk 131"
+    )]
+    [InlineData(
+        "30 broken=121, 30 hung=131, 30 hung=131, 120",
+        "0 +DiskBroken disk 121, 60 +DiskHung disk 131, 90 -DiskBroken disk 121, 150 -DiskHung disk 131"
+    )]
+    public void PagesOfOneKindResolveTogether(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("30 broken=121, 30 broken=12", "0 +DiskBroken disk 121, 30 +DiskBroken disks of 10.1.1.2:8889")]
+    [InlineData("90 down=10 down=11, 90 down=1", "75 +HostsDown z1/r0 (Cluster), 165 +HostsDown z1 (Cluster)")]
+    public void AFaultThatSpreadsPagesAgain(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData(
+        "300 expired=10 down=11 down=12 off=3",
+        "75 +MemberFault c (Cluster), 165 +HostsDown 10.1.1.1:8889 (Cluster), "
+            + "165 +HostsDown 10.1.1.2:8889 (Cluster)"
+    )]
+    [InlineData(
+        "120 expired=1 off=3, 150 expired=1",
+        "75 +MemberFault c (Cluster), 240 -MemberFault c, 255 +HostsDown z1 (Cluster)"
+    )]
+    public void AnUnreachableMemberExcusesOnlyTheHostsThatStillRun(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("450 no-lists broken=121", "435 1 blobnode disk is broken in z1")]
+    [InlineData("450 no-lists repairing=121", "435 1 blobnode disk is in repair in z1")]
+    public void DisksPageByTheirCountAfterOneMoreTryToListThem(string script, string titles) =>
+        Assert.Equal(titles, PagedCluster.Play(script).Trace(paging => paging.Open.FirstOrDefault()?.Title));
+
+    [Fact]
+    public void DisksThatHavePagedAsHungDoNotPageAgainByTheirNumber() =>
+        Assert.DoesNotContain(
+            "DataAtRisk",
+            PagedCluster.Play("60 hung=001 hung=101, 630 broken=001 broken=101").Timeline,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void SubjectsBeyondTwentyShareAPageAndHideNoOtherKind()
+    {
+        var open = PagedCluster.Play("60 shardnode hung=121").Analysis.Paging.Open;
+
+        Assert.Equal(21, open.Count(page => page.Key.Kind == PageKind.DiskBroken));
+        Assert.Contains(new(PageKind.DiskBroken, "others"), open.Select(page => page.Key));
+        Assert.Contains(open, page => page.Key is { Kind: PageKind.DiskHung, Disk: "121" });
+    }
 }
