@@ -8,7 +8,7 @@ public sealed class ClientPagesTests
     [InlineData("30 writes, 120", "")]
     [InlineData("90 writes, 120", "45 +AllClientsFail requests (Cluster), 195 -AllClientsFail requests")]
     [InlineData("90 some-writes, 120", "60 +SomeClientsFail requests (Cluster), 180 -SomeClientsFail requests")]
-    [InlineData("60 reads", "45 +AllClientsFail requests (Cluster)")]
+    [InlineData("90 reads, 120", "45 +AllClientsFail requests (Cluster), 195 -AllClientsFail requests")]
     [InlineData("120 writes=0", "45 +SomeClientsFail requests through access0:9500 (Local)")]
     [InlineData("120 reads=0", "45 +SomeClientsFail requests through access0:9500 (Local)")]
     public void RequestsThatKeepFailingPageWithoutACause(string script, string timeline) =>

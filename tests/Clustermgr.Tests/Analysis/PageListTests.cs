@@ -9,6 +9,7 @@ public sealed class PageListTests
     [Theory]
     [InlineData(PageKind.DiskHung, null, 60)]
     [InlineData(PageKind.DiskHung, 40, 60)]
+    [InlineData(PageKind.DiskHung, 52, 65)]
     [InlineData(PageKind.DiskHung, 240, 300)]
     [InlineData(PageKind.DiskHung, 480, 600)]
     [InlineData(PageKind.DiskHung, 481, 60)]

@@ -103,6 +103,50 @@ public sealed class SidecarPagesTests
         Assert.False(new SidecarPages(Play("15").Analysis.Snapshot).IsOverruled(new(PageKind.MemberFault, "a")));
     }
 
+    [Theory]
+    [InlineData(PageState.Firing, "quorum_down", false)]
+    [InlineData(PageState.Firing, "hosts_down", true)]
+    [InlineData(PageState.Paused, "quorum_down", true)]
+    public void AnOverruledQuorumDownTakesTheTimerOfClientsWithIt(PageState state, string cleared, bool isKept)
+    {
+        var page = new Page(new(PageKind.QuorumDown), Start, default, "", "", []) { State = state };
+        var timer = new PageTimer(
+            new(PageKind.AllClientsFail, "clients"),
+            PageTrigger.ClientsCannotWrite,
+            default,
+            default
+        );
+
+        var pages = Play($"15 clear={cleared}").Analysis.Sidecar.DropOverruledTimers(new([page], [timer]));
+
+        Assert.Equal(isKept, pages.Timers.Contains(timer));
+    }
+
+    [Theory]
+    [InlineData(false, 45)]
+    [InlineData(true, 0)]
+    public void ALostQuorumWaitsForTheOthersElectionUnlessTheSidecarSendsItself(bool sendsAlways, int seconds)
+    {
+        var snapshot = Play(CutOff).Analysis.Snapshot;
+        var paging = snapshot.Settings.Paging with { SendsAlways = sendsAlways };
+        var sidecar = new SidecarPages(snapshot with { Settings = snapshot.Settings with { Paging = paging } });
+
+        var fault = sidecar.DoubtLostQuorum(new(new(PageKind.QuorumDown), PageTrigger.QuorumLost, null));
+
+        Assert.Equal(seconds, fault.MinDelay.TotalSeconds);
+    }
+
+    [Theory]
+    [InlineData(CutOff, "a", 45)]
+    [InlineData(CutOff, "c", 0)]
+    [InlineData("30 off=1", "a", 0)]
+    public void ASidecarWithoutAMajorityWaitsBeforeItBlamesAnotherMember(string script, string member, int seconds)
+    {
+        var fault = new PageCandidate(new(PageKind.MemberFault, member), PageTrigger.RequestsFail, null);
+
+        Assert.Equal(seconds, Play(script).Analysis.Sidecar.DoubtOtherMember(fault).MinDelay.TotalSeconds);
+    }
+
     private static PagedCluster Play(string script) =>
         PagedCluster.Play(script, accessServices: 2, new SidecarWithPeers("c"));
 }
