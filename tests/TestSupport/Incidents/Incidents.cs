@@ -13,9 +13,7 @@ internal static class Incidents
         [
             // Every simulator scenario: one cycle if it repeats, otherwise long enough for its alerts to fire. The two
             // election scenarios also run for many cycles, to raise TermChurn.
-            .. Scenario.All.Select(scenario =>
-                Played(scenario, "", scenario.RepeatEvery is null ? "20:00" : "3:15", RaisedBy(scenario.Name))
-            ),
+            .. Scenario.All.Select(scenario => Played(scenario, "", GetLength(scenario), RaisedBy(scenario.Name))),
             Played(Scenario.Parse("leader-lost"), "-again-and-again", "30:00", "ProcessKeepsFailing TermChurn"),
             Played(Scenario.Parse("leadership-transfer"), "-again-and-again", "30:00", "TermChurn"),
         ],
@@ -197,6 +195,12 @@ internal static class Incidents
                 row["match"] = (ulong)Raft(stat)["commit"]! - lag;
             }));
 
+    /// <summary>The tickets of space-running-out fire at 20:00 sharp, and one scrape later with sidecars.</summary>
+    private static string GetLength(Scenario scenario) =>
+        scenario.RepeatEvery is not null ? "3:15"
+        : scenario.Name == "space-running-out" ? "19:00"
+        : "20:00";
+
     private static AlertIncident Played(Scenario scenario, string often, string lasts, string alerts) =>
         new($"scenario-{scenario.Name}{often}", lasts, IncidentTable.ParseTickets(alerts), run =>
             scenario.Play(run.Cluster)
@@ -237,7 +241,7 @@ internal static class Incidents
             "repair-progress" => "!DiskBroken",
             "repair-stalled" => "!DiskBroken",
             "service-offline" => "!SomeClientsFail SchedulerLeaderDown ServiceOffline",
-            "space-running-out" => "!AllClientsFail !OutOfSpace NoSpareHost",
+            "space-running-out" => "!AllClientsFail !OutOfSpace",
             "switch-ineffective" => "TaskSwitchIneffective",
             "volume-at-risk" => "!DataAtRisk !DiskBroken VolumeOneLossLeft",
             _ => "",
