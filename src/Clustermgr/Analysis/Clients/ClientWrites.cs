@@ -124,8 +124,8 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
 
     private static ClientWrites Cannot(WriteObstacle obstacle) => new(obstacle, []);
 
-    /// <summary>A cluster that is closed on purpose needs no space, but it needs its hosts. If it is full, it reports
-    /// no writable space anyway, so only the loss of most of an IDC counts.</summary>
+    /// <summary>A cluster that is read-only on purpose needs no space, but it needs its hosts. A full one reports no
+    /// writable space anyway, so only the loss of most of an IDC counts.</summary>
     private static bool LacksHosts(DiskAnalysis analysis, SpaceReading space) =>
         space.Idcs.Any(idc => analysis.CountUnusable(idc) > (LacksSpace(space) ? idc.Available / 2 : 0));
 

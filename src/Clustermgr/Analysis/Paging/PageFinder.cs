@@ -115,8 +115,8 @@ internal sealed class PageFinder(
         page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && page.Needs(ConditionKind.ProxiesDown);
 
     /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
-    /// could. One blobnode cannot, unless its IDC has no spare. A cluster that is read-only on purpose has no
-    /// fault.</summary>
+    /// could. One blobnode cannot, unless its IDC has no spare. If all members are read-only, that is intended, and
+    /// no second fault.</summary>
     private IEnumerable<PageCandidate> FindSecondCauses() =>
         from incident in before.IsOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
         where !incident.FailsClients && incident.CanExplain(ConditionKind.ClientsCannotWrite)
