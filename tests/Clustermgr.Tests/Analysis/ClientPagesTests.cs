@@ -203,5 +203,37 @@ public sealed class ClientPagesTests
     public void AMemberPagesUnderItsNameAndItsElectionsAddNoPage(string script, string timeline) =>
         Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
 
+    [Fact]
+    public void ACauseThatKeepsChangingDoesNotDelayThePage() =>
+        Assert.StartsWith(
+            "60 +",
+            Play(
+                string.Join(
+                    ", ",
+                    Enumerable.Repeat("15 some-writes frozen=2, 15 some-writes isolated=2, 15 some-writes", 3)
+                )
+            ),
+            StringComparison.Ordinal
+        );
+
+    [Theory]
+    [InlineData("120 isolated=2", "")]
+    [InlineData("120 isolated=2 full=2", "30 +MemberFault b (Local)")]
+    // Between two refreshes, the member accepts clients again.
+    [InlineData("15 isolated=2 full=2, 60 isolated=2", "30 +MemberFault b (Local)")]
+    public void APartitionedMemberPagesOnceItHasRejectedClients(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("90 reads, 60, 45 reads, 60, 45 reads", "45 +AllClientsFail requests (Cluster)")]
+    [InlineData("90 writes, 60, 45 writes, 60, 45 writes", "45 +AllClientsFail requests (Cluster)")]
+    public void WavesOfFailuresKeepOnePage(string script, string timeline) => Assert.Equal(timeline, Play(script));
+
+    [Theory]
+    [InlineData("60 full, 15, 60 full", "90 +OutOfSpace disks_full (Cluster)")]
+    [InlineData("60 full, 90, 60 full", "")]
+    public void AFaultKeepsItsTimeOverAShortPauseOnly(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
     private static string Play(string script) => PagedCluster.Play(script, accessServices: 2).Timeline;
 }

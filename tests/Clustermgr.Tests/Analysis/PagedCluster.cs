@@ -8,8 +8,9 @@ namespace Clustermgr.Tests.Analysis;
 /// of two blobnodes with two disks. Blobnode 12 is the third of z1, at 10.1.1.2, and has the disks 121 and 122.
 /// </summary>
 /// <remarks>A script has phases such as "60 down=1 proxy=0, 120": seconds, and the faults that hold meanwhile. A fault
-/// selects the things whose number begins with its value, so down=1 stops all blobnodes of z1. The words dns and canary
-/// also give the whole script access services from DNS, and a canary.</remarks>
+/// selects the things whose number begins with its value, so down=1 stops all blobnodes of z1. Some words also set up
+/// the whole script: dns (access services from DNS), canary, EC6P6 (no spare host), stored (an earlier process saw disk
+/// 121 fail a day ago), and already (the first phase began before the exporter).</remarks>
 internal sealed class PagedCluster
 {
     private const int Round = 15,
@@ -52,6 +53,7 @@ internal sealed class PagedCluster
     private readonly List<(int Seconds, PageList Paging)> _rounds = [];
     private string[] _faults = [];
     private int _seconds = -WarmUp;
+    private int _unitsLeft = 150;
 
     private PagedCluster(int accessServices, ExporterRole role, string script) =>
         Analysis = new(
@@ -62,7 +64,13 @@ internal sealed class PagedCluster
                 "c"
             ) with
             {
-                CodeModes = new([new(CodeMode.Find("EC6P3"), 0, long.MaxValue)]),
+                CodeModes = new([
+                    new(
+                        CodeMode.Find(script.Contains("EC6P6", StringComparison.Ordinal) ? "EC6P6" : "EC6P3"),
+                        0,
+                        long.MaxValue
+                    ),
+                ]),
                 Access = new([
                     .. from number in Enumerable.Range(0, accessServices)
                     select new AccessRecord(new($"http://access{number}:9500"), IsCanary: false)
@@ -73,6 +81,12 @@ internal sealed class PagedCluster
                 {
                     AreFromDns = script.Contains("dns", StringComparison.Ordinal),
                 },
+                Disks = script.Contains("stored", StringComparison.Ordinal)
+                    ? DiskRecords.Restore(
+                        ImmutableDictionary<ulong, DateTimeOffset?>.Empty.Add(121, Start.AddDays(-1)),
+                        false
+                    )
+                    : DiskRecords.None,
                 Canaries = script.Contains("canary", StringComparison.Ordinal) ? [new(Canary)] : [],
             }
         );
@@ -88,7 +102,10 @@ internal sealed class PagedCluster
     public static PagedCluster Play(string script, int accessServices = 0, ExporterRole? role = null)
     {
         var cluster = new PagedCluster(accessServices, role ?? new CentralExporter(), script);
-        foreach (var words in $"{WarmUp}, {script}".Split(", ").Select(phase => phase.Split(' ')))
+        var earlier = script.Split(", ")[0].Split(' ') is [_, "already", .. var faults] ? faults : [];
+        foreach (
+            var words in $"{WarmUp} {string.Join(' ', earlier)}, {script}".Split(", ").Select(phase => phase.Split(' '))
+        )
         {
             cluster._faults = words[1..];
             var end = cluster._seconds + int.Parse(words[0], CultureInfo.InvariantCulture);
@@ -165,15 +182,34 @@ internal sealed class PagedCluster
         {
             var reading = (
                 node == 1 && hasQuorum
-                    ? Leader(1, 5, [.. nodes.Select(peer => Peer(peer, IsRunning(peer)))])
-                    : Follower(node, 5, hasQuorum ? 1UL : 0)
+                    ? Leader(
+                        1,
+                        5,
+                        [.. nodes.Select(peer => Peer(peer, IsRunning(peer) && !Has("isolated", $"{peer}")))]
+                    )
+                    : Follower(node, 5, hasQuorum && !Has("isolated", $"{node}") ? 1UL : 0)
             ).WithSpace(idcs);
-            // EC6P3 needs three blobnodes in each IDC.
+            // Writes need three blobnodes in each IDC.
             var isFull = Has("full", $"{node}") || idcs.Any(idc => idc.Expired > 2);
             reading = reading with
             {
                 ReadOnly = Has("read-only", $"{node}"),
                 Blobnodes = reading.Blobnodes! with { Writable = isFull ? 0 : 400 },
+                Shardnodes = Has("expired-shardnodes")
+                    ? new()
+                    {
+                        Idcs =
+                        [
+                            new()
+                            {
+                                Idc = "z1",
+                                Total = 4,
+                                Available = 4,
+                                Expired = 4,
+                            },
+                        ],
+                    }
+                    : null,
             };
             snapshot = snapshot.Apply(
                 (int)node - 1,
@@ -213,6 +249,13 @@ internal sealed class PagedCluster
                 ByHost = counters.ByHost.SetItem(disk.Host, known.Replace(io, io with { ReadFailure = "timeout" })),
             };
         }
+        counters = counters with
+        {
+            HeldBack = normal
+                .Where(disk => Has("held-back", disk))
+                .GroupBy(disk => disk.Host)
+                .ToImmutableDictionary(host => host.Key, host => HeldBackDisks.Create(host.Key, 1, [.. host])),
+        };
         snapshot = snapshot.Apply(new HostChunks(Now, Now).Add(new([.. normal], 0), Now).Complete(Now));
         snapshot = Has("no-lists")
             ? snapshot
@@ -221,6 +264,10 @@ internal sealed class PagedCluster
                 (DiskState.Repairing, List("repairing")),
                 (DiskState.Repaired, List("repaired"))
             );
+        foreach (var record in snapshot.Disks.Disks.Where(_ => Has("moving") || Has("not-moving")))
+        {
+            snapshot = snapshot.ApplyUnits(record, _unitsLeft -= Has("moving") ? 1 : 0, Now);
+        }
         snapshot = Has("no-scheduler")
             ? snapshot.ApplySchedulerFailure(Outcome.Refused, "refused", Now, leaderAnswers: false)
             : snapshot with

@@ -44,6 +44,7 @@ public sealed class StoragePagesTests
         "615 broken=001 broken=101",
         "0 +DiskBroken disk 1, 0 +DiskBroken disk 101, 600 +DataAtRisk disks of several IDCs"
     )]
+    [InlineData("615 broken=001 repairing=101", "0 +DiskBroken disk 1, 0 +DiskBroken disk 101")]
     [InlineData("615 broken=101 broken=111", "0 +DiskBroken disk 101, 0 +DiskBroken disk 111")]
     public void LostDisksPageByTheirNumberUnlessTheRiskIsKnownToBeLow(string script, string timeline) =>
         Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
@@ -59,6 +60,38 @@ public sealed class StoragePagesTests
     [InlineData("135 no-scheduler", "")]
     public void ABlockedRepairPagesOnlyWhileADiskWaits(string script, string timeline) =>
         Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("930 repairing=121 EC6P6 not-moving", true)]
+    [InlineData("930 repairing=121 EC6P6 moving", false)]
+    [InlineData("60 repairing=121 EC6P6 moving, 1440 repairing=121 EC6P6 not-moving", false)]
+    [InlineData("60 repairing=121 EC6P6 moving, 1530 repairing=121 EC6P6 not-moving", true)]
+    [InlineData("930 repairing=121 not-moving", false)]
+    public void ARepairWithoutASpareHostPagesUnlessItMovesUnits(string script, bool pages) =>
+        Assert.Equal(pages, PagedCluster.Play(script).Timeline.Contains("+RepairBlocked z1", StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData(
+        "30 held-back=12, 90",
+        "0 +DiskBroken failing disk 1 of 10.1.1.2:8889, 90 -DiskBroken failing disk 1 of 10.1.1.2:8889"
+    )]
+    [InlineData(
+        "30 held-back=12, 30 held-back=12 held-back=13",
+        "0 +DiskBroken failing disk 1 of 10.1.1.2:8889, 30 +DiskBroken failing disk 1 of 10.1.1.3:8889"
+    )]
+    public void ADiskThatItsBlobnodeHoldsBackPagesUnderItsHost(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData("30 already repairing=121 stored", "")]
+    [InlineData("30 already repairing=121", "-180 +DiskBroken disk 121")]
+    [InlineData("30 already broken=121 stored", "-180 +DiskBroken disk 121")]
+    public void ANewProcessDoesNotPageForARepairThatAnEarlierOneHasSeen(string script, string timeline) =>
+        Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Fact]
+    public void ExpiredShardnodeDisksPageUnderTheirOwnName() =>
+        Assert.Equal("420 +HostsDown shardnodes of z1 (Cluster)", PagedCluster.Play("435 expired-shardnodes").Timeline);
 
     [Fact]
     public void ABrokenDiskPagesByItsCountWhenTheListsCannotBeRead()
