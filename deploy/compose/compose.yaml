@@ -10,7 +10,7 @@ volumes:
 services:
   exporter:
     build: ../..
-    image: clustermgr-exporter:2.0.0
+    image: clustermgr-exporter:3.0.0
     command: [demo, --clusters=3, --web.listen-address=:19998]
     # command: [--config.file=/etc/clustermgr-exporter/exporter.yaml]
     environment:

@@ -44,7 +44,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
       containers:
         - name: exporter
-          image: clustermgr-exporter:2.0.0
+          image: clustermgr-exporter:3.0.0
           args:
             - --config.file=/etc/clustermgr-exporter/exporter.yaml
             # Set the URL of your Ingress. Without it, links in alerts contain the pod's name, which browsers cannot resolve.

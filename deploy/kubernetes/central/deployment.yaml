@@ -35,7 +35,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: clustermgr-exporter }
       containers:
         - name: exporter
-          image: clustermgr-exporter:2.0.0
+          image: clustermgr-exporter:3.0.0
           args:
             - --config.file=/etc/clustermgr-exporter/exporter.yaml
             - --storage.path=/var/lib/clustermgr-exporter

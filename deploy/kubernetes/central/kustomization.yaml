@@ -14,4 +14,4 @@ configMapGenerator:
 images:
   - name: clustermgr-exporter
     newName: registry.example.com/clustermgr-exporter
-    newTag: 2.0.0
+    newTag: 3.0.0

@@ -10,7 +10,7 @@ spec:
     spec:
       containers:
         - name: exporter
-          image: registry.example.com/clustermgr-exporter:2.0.0
+          image: registry.example.com/clustermgr-exporter:3.0.0
           args:
             - --clustermgr.url=http://127.0.0.1:9998
             # The same name for all sidecars of one cluster.
