@@ -1,7 +1,9 @@
 using Clustermgr.Admin.Disks;
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Collection;
+using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Volumes;
 
 namespace ClustermgrExporter.Commands.Status;
@@ -84,6 +86,10 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             from source in before.Snapshot.Unread
             select $"what the removal would cost is not fully known: {source.Text}"
         );
+        if (CountUnprobed(before.Services.Hosts) is > 0 and var unprobed)
+        {
+            Notes.Add($"blobnodes are failing, and {unprobed} more could not be probed in time");
+        }
         foreach (var unmatched in impact.Unmatched)
         {
             if (_registered.Contains(unmatched))
@@ -165,6 +171,13 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             return hosts;
         }
     }
+
+    /// <summary>A live heartbeat stands in for a probe, as behind a firewall, unless probes have found failed
+    /// blobnodes that have one.</summary>
+    private static int CountUnprobed(HostStates hosts) =>
+        hosts.GetUnavailable(ServiceRecord.Blobnode).Any(host => host.ExpiredSince is null)
+            ? hosts.Get(ServiceRecord.Blobnode).Count(host => host is { ExpiredSince: null, Probes.Verdict: null })
+            : 0;
 
     /// <summary>Returns whether the scan finished. If not, the reason is added to <see cref="Notes"/>.</summary>
     private async Task<bool> ScanVolumesAsync(RemovalImpact impact, CancellationToken ct)

@@ -58,6 +58,25 @@ public sealed class UnreachableRackTests : IDisposable
         Assert.InRange(failed.Count, ProbeBudget.MaxConcurrent - ProbeBudget.MaxShare, 2 * HostsPerIdc);
     }
 
+    /// <summary>The hosts that were not probed in time may have failed like the others.</summary>
+    [Fact]
+    public void TheImpactIsUnknownIfFailingHostsLeaveNoTimeForOthers()
+    {
+        var (report, _) = Judge(GetHosts(0, 1, 2).Where((_, index) => index % 4 > 0));
+
+        Assert.True(report.IsImpactUnknown);
+        Assert.Contains(report.Notes, note => note.Contains("could not be probed in time", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(1, 2)]
+    [InlineData(0, 1, 2)]
+    public void AFirewallBeforeWholeIdcsLeavesTheImpactKnown(params int[] idcs) =>
+        Assert.False(Judge(GetHosts(idcs)).Report.IsImpactUnknown);
+
+    [Fact]
+    public void AnUnreachableRackLeavesTheImpactKnown() => Assert.False(Judge(Rack).Report.IsImpactUnknown);
+
     [Fact]
     public void AFirewallThatDropsAllProbesCostsTwoTimeouts()
     {
@@ -97,6 +116,16 @@ public sealed class UnreachableRackTests : IDisposable
         IEnumerable<string>? refusing = null
     )
     {
+        var (report, took) = Judge(unreachable, refusing);
+        var failed = report.Analysis.Snapshot.Hosts.All.Where(host => host.Probes.Verdict > ProbeOutcome.Answers);
+        return ([.. failed.Select(host => new Uri(host.Url).Host)], took);
+    }
+
+    private (StatusReport Report, TimeSpan Took) Judge(
+        IEnumerable<string>? unreachable,
+        IEnumerable<string>? refusing = null
+    )
+    {
         var status = new StatusCliFixture(_cli.Clock);
         var report = status.Judge(
             _ => new DroppingHandler(
@@ -107,8 +136,7 @@ public sealed class UnreachableRackTests : IDisposable
             StatusCliFixture.Config(_cli.Cluster),
             new Removal(["10.1.0.1"], [], [])
         )[0];
-        var failed = report.Analysis.Snapshot.Hosts.All.Where(host => host.Probes.Verdict > ProbeOutcome.Answers);
-        return ([.. failed.Select(host => new Uri(host.Url).Host)], status.Took);
+        return (report, status.Took);
     }
 
     private sealed class DroppingHandler(HttpMessageHandler inner, HashSet<string> hosts, HashSet<string> refusing)
