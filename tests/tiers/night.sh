@@ -9,6 +9,8 @@ mutation_tests() {
   local ended=0
   export DOTNET_INFO_WAIT_TIME=-1 # at the lowest priority, Stryker's limit of 10 s for "dotnet --info" is too short
   export STRYKER=true             # see Directory.Build.props
+  export xUnit__stopOnFail=true     # one failing test detects a mutant, and Stryker would run all the others too
+  export xUnit__maxParallelThreads=1
   (cd tests/Clustermgr.Tests && dotnet tool restore && "${short_lived[@]}" dotnet stryker --skip-version-check -O "$logs/mutants" --break-at 80) >"$logs/stryker.txt" 2>&1 || ended=$?
   grep -E 'Analysis/[^ ]+ +[^ ]+ +[0-9]|mutation score is' "$logs/stryker.txt" || tail -20 "$logs/stryker.txt"
   return $ended
