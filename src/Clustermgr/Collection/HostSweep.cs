@@ -16,6 +16,7 @@ internal sealed class HostSweep(
 {
     private readonly ConcurrentDictionary<string, (HostRecord Host, ProbeHistory Probes)> _results = new();
     private readonly ConcurrentQueue<Task> _retries = new();
+    private readonly ConcurrentDictionary<string, bool> _reachedIdcs = new();
 
     /// <summary>Whether any blobnode of the sample responds. If none does, a firewall probably drops the probes, and
     /// more of them would only time out.</summary>
@@ -25,8 +26,15 @@ internal sealed class HostSweep(
 
     public async Task RunAsync(IEnumerable<HostRecord> all)
     {
-        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short.
-        var hosts = all.OrderBy(host => host.ExpiredSince is null).ToList();
+        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short. The IDCs take turns,
+        // so that the sample has hosts of each.
+        List<HostRecord> hosts =
+        [
+            .. from idc in all.GroupBy(host => host.Idc)
+            from turn in idc.Index()
+            orderby turn.Item.ExpiredSince is null, turn.Index
+            select turn.Item,
+        ];
         var sample = hosts.Count(host => host.ExpiredSince is not null) + ProbeBudget.MaxShare;
         await Task.WhenAll(ProbeSampleAsync([.. hosts.Take(sample)]), ProbeRestAsync([.. hosts.Skip(sample)]));
         await Task.WhenAll(_retries);
@@ -48,7 +56,18 @@ internal sealed class HostSweep(
     {
         if (await _isReached.Task)
         {
-            await budget.RunAsync(hosts, ProbeFirstAsync);
+            await budget.RunAsync([.. hosts], _ => ProbeFirstAsync(TakeNext(hosts)));
+        }
+    }
+
+    /// <summary>An IDC that has not responded comes last, because its timeouts can use up the deadline.</summary>
+    private HostRecord TakeNext(List<HostRecord> left)
+    {
+        lock (left)
+        {
+            var next = left.Find(host => _reachedIdcs.ContainsKey(host.Idc)) ?? left[0];
+            left.Remove(next);
+            return next;
         }
     }
 
@@ -102,6 +121,7 @@ internal sealed class HostSweep(
         _results.AddOrUpdate(host.Url, (host, probes), (_, first) => (first.Host, probes));
         if (host.IsBlobnode && probes.HasAnswered)
         {
+            _reachedIdcs[host.Idc] = true;
             _isReached.TrySetResult(true);
         }
     }

@@ -3,7 +3,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Collection;
-using Clustermgr.Sources.Services;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Volumes;
 
 namespace ClustermgrExporter.Commands.Status;
@@ -86,9 +86,9 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             from source in before.Snapshot.Unread
             select $"what the removal would cost is not fully known: {source.Text}"
         );
-        if (CountUnprobed(before.Services.Hosts) is > 0 and var unprobed)
+        if (CountUnprobed(before.Services) is > 0 and var unprobed)
         {
-            Notes.Add($"blobnodes are failing, and {unprobed} more could not be probed in time");
+            Notes.Add($"{Pluralizer.Count(unprobed, "blobnode")} could not be probed in time");
         }
         foreach (var unmatched in impact.Unmatched)
         {
@@ -172,12 +172,12 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         }
     }
 
-    /// <summary>A live heartbeat stands in for a probe, as behind a firewall, unless probes have found failed
-    /// blobnodes that have one.</summary>
-    private static int CountUnprobed(HostStates hosts) =>
-        hosts.GetUnavailable(ServiceRecord.Blobnode).Any(host => host.ExpiredSince is null)
-            ? hosts.Get(ServiceRecord.Blobnode).Count(host => host is { ExpiredSince: null, Probes.Verdict: null })
-            : 0;
+    /// <summary>A live heartbeat stands in for a probe only where probes reach no blobnode, as behind a
+    /// firewall.</summary>
+    private static int CountUnprobed(HostAnalysis services) =>
+        services.Snapshot.Hosts.All.Count(host =>
+            host is { IsBlobnode: true, ExpiredSince: null, Probes.Verdict: null } && services.IsVerified(host)
+        );
 
     /// <summary>Returns whether the scan finished. If not, the reason is added to <see cref="Notes"/>.</summary>
     private async Task<bool> ScanVolumesAsync(RemovalImpact impact, CancellationToken ct)

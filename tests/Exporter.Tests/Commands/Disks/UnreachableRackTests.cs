@@ -74,6 +74,18 @@ public sealed class UnreachableRackTests : IDisposable
     public void AFirewallBeforeWholeIdcsLeavesTheImpactKnown(params int[] idcs) =>
         Assert.False(Judge(GetHosts(idcs)).Report.IsImpactUnknown);
 
+    /// <summary>The silent hosts are the first in the list, and more than can be probed before the deadline.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(0, 1)]
+    public void SilentIdcsDoNotHideAFailedHostOfAnother(params int[] idcs)
+    {
+        var (report, _) = Judge([.. GetHosts(idcs), "10.1.2.99"]);
+
+        Assert.Equal(Liveness.HostDown, report.Analysis.Services.Hosts.Find("http://10.1.2.99:8889")?.Liveness);
+        Assert.False(report.IsImpactUnknown);
+    }
+
     [Fact]
     public void AnUnreachableRackLeavesTheImpactKnown() => Assert.False(Judge(Rack).Report.IsImpactUnknown);
 
