@@ -55,7 +55,7 @@ public sealed class StoredFilesTests
             select (File: Path.GetFileName(file), Text: text)
         ).ToList();
         var savedAt = lines
-            .SelectMany(line => Regex.Matches(line.Text, @"(?<=""(savedAt|readAt|observedAt)"":"")[^""]+"))
+            .SelectMany(line => Regex.Matches(line.Text, @"(?<=""(savedAt|readAt|observedAt|at)"":"")[^""]+"))
             .Select(time => DateTimeOffset.Parse(time.Value, CultureInfo.InvariantCulture))
             .DefaultIfEmpty(GetSavedAt(Release))
             .Max();
@@ -82,7 +82,8 @@ public sealed class StoredFilesTests
         var restored = Run(folder, GetSavedAt(version));
 
         Assert.Empty(Directory.GetFiles(folder.Path, "*.unread*"));
-        Assert.Equal("alerts faults history members processes", restored.Files);
+        var changes = File.Exists(ReleasedTests.GetPath($"{version}/changes.json")) ? "changes " : "";
+        Assert.Equal($"alerts {changes}faults history members processes", restored.Files);
         Assert.Equal(["disk_hung", "disks_broken"], restored.Incidents.Select(incident => incident.Cause).Order());
     }
 
@@ -156,6 +157,7 @@ public sealed class StoredFilesTests
         return file switch
         {
             "alerts.json" => As(SavedAlertsJson.Default.SavedAlerts),
+            "changes.json" => As(HistoryJson.Default.ChangeDocument),
             "faults.json" => As(FaultJson.Default.FaultDocument),
             "members.json" => As(FoundPeersJson.Default.FoundPeers),
             "processes.json" => As(ProcessJson.Default.ProcessDocument),
@@ -202,6 +204,7 @@ public sealed class StoredFilesTests
                 return
                 [
                     new HistoryFiles(storage, registry.Incidents, clock, log.Logger),
+                    new ChangeFile(storage, registry, clock),
                     new ProcessFile(storage, registry, clock),
                 ];
             }
@@ -218,6 +221,7 @@ public sealed class StoredFilesTests
         (string File, bool IsUsed)[] files =
         [
             ("alerts", exporter.Alerts!.GetValueOrDefault("DiskNotReplaced 7")?.Since < start.AddMinutes(-1)),
+            ("changes", exporter.Registry.Changes.List("prod").Exists(entry => entry.At < start.AddMinutes(-1))),
             (
                 "faults",
                 exporter.Analysis.Paging.Open.Any(page => page.Key.Kind == PageKind.DiskHung && page.Since < start)
