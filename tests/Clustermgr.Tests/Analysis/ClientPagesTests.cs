@@ -235,5 +235,16 @@ public sealed class ClientPagesTests
     public void AFaultKeepsItsTimeOverAShortPauseOnly(string script, string timeline) =>
         Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
 
+    /// <summary>A canary that goes through a dead access service measures no requests.</summary>
+    [Theory]
+    [InlineData("660 canary=put dead=0", "15 +SomeClientsFail access0:9500 (Local)")]
+    [InlineData("660 canary=put down=1", "15 +HostsDown z1 (Cluster), 615 +AllClientsFail requests (Cluster)")]
+    public void ACanaryPagesTenMinutesAfterItsCauseUnlessItsServiceIsDead(string script, string timeline) =>
+        Assert.Equal(timeline, Play(script));
+
+    [Fact]
+    public void RequestsThatFailedWithTheirCauseOpenNoPageWhenItEnds() =>
+        Assert.DoesNotContain("ClientsFail", Play("120 down=1 writes, 15 writes, 180"), StringComparison.Ordinal);
+
     private static string Play(string script) => PagedCluster.Play(script, accessServices: 2).Timeline;
 }

@@ -61,6 +61,29 @@ public sealed class PageVotesTests
         Assert.Equal(isClear, clear.Select(PagedCluster.Name).Contains(page));
     }
 
+    [Theory]
+    [InlineData("30 stopped=1 election, 120", true)]
+    [InlineData("30 stopped=1 election, 45, 30 stopped=1 election, 45, 30 stopped=1 election, 45", false)]
+    public void ALeaderThatKeepsGettingLostIsNoAllClearForTheQuorum(string script, bool isClear) =>
+        Assert.Equal(isClear, PagedCluster.Play(script).Analysis.Paging.Clear.Contains(new(PageKind.QuorumDown)));
+
+    /// <summary>The proxy's heartbeat stays live, so it may be blocked only for this exporter.</summary>
+    [Fact]
+    public void ABlockedProxyLeavesThePagesAboutSomeClientsUndecided() =>
+        Assert.Contains(
+            "SomeClientsFail",
+            FindUndecided(PagedCluster.Play("600 blocked=0").Analysis.Paging),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void AFaultWhoseDelayIsRunningLeavesItsKindUndecided() =>
+        Assert.Contains(
+            "OutOfSpace",
+            FindUndecided(PagedCluster.Play("30 full").Analysis.Paging),
+            StringComparison.Ordinal
+        );
+
     /// <summary>A sidecar that was away takes a disk in repair for a new failure.</summary>
     [Theory]
     [InlineData(true, "30 broken=121, 180 repaired=121", true)]

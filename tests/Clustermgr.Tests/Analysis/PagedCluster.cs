@@ -303,7 +303,7 @@ internal sealed class PagedCluster
                 Now,
                 [
                     .. Blobnodes.Select(host => (host.Host, Probe(Has("down", host)))),
-                    .. Proxies.Select(proxy => (proxy.Host, Probe(Has("proxy", proxy)))),
+                    .. Proxies.Select(proxy => (proxy.Host, Probe(Has("proxy", proxy) || Has("blocked", proxy)))),
                 ]
             );
 

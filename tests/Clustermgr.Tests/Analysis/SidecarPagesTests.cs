@@ -58,6 +58,19 @@ public sealed class SidecarPagesTests
         Assert.Equal(expected, $"{page.Key.Kind} {page.Scope} | {page.Title} | {page.Advice}");
     }
 
+    [Fact]
+    public void ASidecarThatIsCutOffDoubtsTheImpactThatItInfers()
+    {
+        var sidecar = new SidecarPages(Play(CutOff).Analysis.Snapshot);
+
+        var fault = sidecar.DoubtLostQuorum(
+            new(new(PageKind.AllClientsFail, "clients"), PageTrigger.ClientsCannotWrite, null)
+        );
+
+        Assert.Equal("No client can write, or the host of c is cut off.", $"{fault.Sentences[0]}");
+        Assert.Equal(TimeSpan.Zero, fault.MinDelay);
+    }
+
     [Theory]
     [InlineData("10.0.0.3:9998", "http://127.0.0.1:9500", "through 10.0.0.3:9500")]
     [InlineData("c", "http://127.0.0.1:9500", "through c:9500")]
