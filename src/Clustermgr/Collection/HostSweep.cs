@@ -14,6 +14,9 @@ internal sealed class HostSweep(
     CancellationToken ct
 )
 {
+    /// <summary>The fractions of its multiples are spread evenly, however many are taken.</summary>
+    private const double GoldenRatio = 1.618034;
+
     private readonly ConcurrentDictionary<string, (HostRecord Host, ProbeHistory Probes)> _results = new();
     private readonly ConcurrentQueue<Task> _retries = new();
     private readonly ConcurrentDictionary<string, bool> _reachedIdcs = new();
@@ -26,13 +29,13 @@ internal sealed class HostSweep(
 
     public async Task RunAsync(IEnumerable<HostRecord> all)
     {
-        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short. The IDCs take turns,
-        // so that the sample has hosts of each.
+        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short. Hosts that fail together
+        // are often neighbors, so the others are spread over each IDC's list.
         List<HostRecord> hosts =
         [
             .. from idc in all.GroupBy(host => host.Idc)
             from turn in idc.Index()
-            orderby turn.Item.ExpiredSince is null, turn.Index
+            orderby turn.Item.ExpiredSince is null, turn.Index * GoldenRatio % 1
             select turn.Item,
         ];
         var sample = hosts.Count(host => host.ExpiredSince is not null) + ProbeBudget.MaxShare;

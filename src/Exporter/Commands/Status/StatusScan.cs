@@ -3,6 +3,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Volumes;
 using Clustermgr.Collection;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using Clustermgr.Sources.Volumes;
 
@@ -88,7 +89,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         );
         if (CountUnprobed(before.Services) is > 0 and var unprobed)
         {
-            Notes.Add($"{Pluralizer.Count(unprobed, "blobnode")} could not be probed in time");
+            Notes.Add($"{Pluralizer.Count(unprobed, "blobnode")} could not be probed in time; raise the timeout");
         }
         foreach (var unmatched in impact.Unmatched)
         {
@@ -176,7 +177,9 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
     /// firewall.</summary>
     private static int CountUnprobed(HostAnalysis services) =>
         services.Snapshot.Hosts.All.Count(host =>
-            host is { IsBlobnode: true, ExpiredSince: null, Probes.Verdict: null } && services.IsVerified(host)
+            host is { IsBlobnode: true, ExpiredSince: null, Probes.Verdict: null }
+            && services.IsVerified(host)
+            && MemberUrl.ParseAddress(host.Url).Result is not null
         );
 
     /// <summary>Returns whether the scan finished. If not, the reason is added to <see cref="Notes"/>.</summary>

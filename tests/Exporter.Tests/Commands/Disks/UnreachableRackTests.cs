@@ -87,6 +87,16 @@ public sealed class UnreachableRackTests : IDisposable
     }
 
     [Fact]
+    public void AnIdcWhoseFirstHostsAreDownDoesNotPassForASilentOne()
+    {
+        var first = GetHosts(2).Order(StringComparer.Ordinal).Take(80);
+
+        var (report, _) = Judge([.. GetHosts(0), .. first]);
+
+        Assert.Contains(report.Analysis.Services.Hosts.Get(Liveness.HostDown), host => host.Idc == "z2");
+    }
+
+    [Fact]
     public void AnUnreachableRackLeavesTheImpactKnown() => Assert.False(Judge(Rack).Report.IsImpactUnknown);
 
     [Fact]
