@@ -5,6 +5,7 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Collection;
+using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
@@ -17,6 +18,8 @@ namespace ClustermgrExporter.Polling;
 /// <param name="Requests">The window of requests; null unless many of them have failed.</param>
 /// <param name="SavedAt">Rounded down to <see cref="SavedAtStep"/>; null in a file of version 1.5.0.</param>
 /// <param name="Retired">The addresses of the polled members that were removed and stopped.</param>
+/// <param name="Unread">The requests that fail. Their last attempt is left out, because it changes with each poll.
+/// </param>
 internal sealed record SavedFaults(
     string Cluster,
     ImmutableArray<SavedDisk> Disks,
@@ -31,7 +34,8 @@ internal sealed record SavedFaults(
     OutageSeries[]? Outages = null,
     DateTimeOffset? BlobLostAt = null,
     ImmutableDictionary<string, DateTimeOffset>? HostsDownSince = null,
-    string[]? Retired = null
+    string[]? Retired = null,
+    UnreadSource[]? Unread = null
 )
 {
     /// <summary>Older faults may have paged and ended under another version, as after a rollback.</summary>
@@ -119,7 +123,15 @@ internal sealed record SavedFaults(
             ],
             snapshot.ToWallClock(memory.BlobLostAt),
             memory.HostsDownSince.ToImmutableDictionary(host => host.Key, host => snapshot.ToWallClock(host.Value)),
-            [.. from member in analysis.Raft.Members where member.IsRetired select member.Record.Address]
+            [.. from member in analysis.Raft.Members where member.IsRetired select member.Record.Address],
+            [
+                .. from source in snapshot.Unread
+                select source with
+                {
+                    Since = snapshot.ToWallClock(source.Since),
+                    At = default,
+                },
+            ]
         );
     }
 
@@ -137,6 +149,15 @@ internal sealed record SavedFaults(
                     select member with
                     {
                         WasRetired = Retired?.Contains(member.Address) is true,
+                    },
+                ],
+                Unread =
+                [
+                    .. from source in Unread ?? []
+                    where isRecent && source.Since <= start.Snapshot.At
+                    select source with
+                    {
+                        At = start.Snapshot.At,
                     },
                 ],
                 ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],
