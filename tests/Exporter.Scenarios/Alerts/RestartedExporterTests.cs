@@ -4,18 +4,25 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// resolve or fire again.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Incidents in which a restart starts the timers of a ticket again.</summary>
+    /// <summary>Incidents in which a restart starts the timers of a ticket again, or brings forward the read that ends
+    /// it.</summary>
     private static readonly ImmutableArray<string> MoveTickets =
     [
         "a-disk-is-slow",
+        "a-member-restarts-behind-a-new-firewall",
+        "a-new-firewall-rejects-probes",
         "access-names-a-load-balancer",
         "blobnodes-accept-no-connections",
         "no-shard-reaches-a-blobnode",
         "no-volume-is-idle-while-a-host-is-stopped",
+        "only-the-list-of-disks-cannot-be-read",
+        "only-the-live-services-cannot-be-read",
         "scenario-disk-slow",
         "scenario-leader-lost-again-and-again",
+        "slow-blobnodes-slow-the-clients",
         "the-scheduler-that-leads-dies-and-then-the-other",
         "the-scheduler-that-leads-hangs",
+        "writes-are-slow-for-no-known-reason",
     ];
 
     /// <summary>A new process has never heard the slow or unlisted leader, cannot list the proxies without a quorum,
