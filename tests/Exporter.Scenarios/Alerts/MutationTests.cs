@@ -11,6 +11,10 @@ public sealed class MutationTests(ITestOutputHelper output)
     /// both have an incident at once. The rest concern late samples, which only ScraperTests can play.</summary>
     private const double MinDetected = 0.93;
 
+    /// <summary>The mutants of a forecast that the default threshold of two days cannot reach. SpaceForecastTests
+    /// plays it with more days.</summary>
+    private const int BeyondDefaults = 7;
+
     /// <summary>Incidents that raise no alerts or many. They run against every mutant, to detect false
     /// positives.</summary>
     private static readonly string[] OtherIncidents =
@@ -49,7 +53,7 @@ public sealed class MutationTests(ITestOutputHelper output)
 
         output.WriteLine($"{mutants.Count} faults, {mutants.Count - left.Count} detected; not detected:");
         left.ForEach(mutant => output.WriteLine($"{mutant}"));
-        Assert.InRange(left.Count, 0, (1 - MinDetected) * mutants.Count);
+        Assert.InRange(left.Count, 0, ((1 - MinDetected) * mutants.Count) + BeyondDefaults);
 
         List<Mutant> FindSurvivors(IGrouping<ShippedRule, Mutant> same)
         {
