@@ -29,8 +29,8 @@ internal sealed class HostSweep(
 
     public async Task RunAsync(IEnumerable<HostRecord> all)
     {
-        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short. Hosts that fail together
-        // are often neighbors, so the others are spread over each IDC's list.
+        // Probe hosts with an expired heartbeat first, since a deadline may cut the sweep short. Hosts that fail
+        // together are often neighbors, so the others are spread over each IDC's list.
         List<HostRecord> hosts =
         [
             .. from idc in all.GroupBy(host => host.Idc)
