@@ -1,5 +1,6 @@
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Sidecars;
+using Clustermgr.Sources.Volumes;
 using static ClustermgrExporter.Tests.Support.Cluster;
 
 namespace Clustermgr.Tests.Analysis;
@@ -136,6 +137,7 @@ internal sealed class PagedCluster
     {
         var before = Analysis.Paging;
         var snapshot = ReadSidecar(RunCanary(ReadAccess(ReadHosts(ReadDisks(ReadMembers(Analysis.Snapshot))))));
+        snapshot = CountLostUnits(snapshot);
         Analysis = _tracker.Advance(Analysis, snapshot with { At = Now });
         _rounds.AddRange(_seconds < 0 ? [] : [(_seconds, Analysis.Paging)]);
         _changes.AddRange([
@@ -286,6 +288,20 @@ internal sealed class PagedCluster
             counted.Pools[1] = new(isHung ? done + 1 : done, done, done * 8);
             return counted;
         }
+    }
+
+    /// <summary>With "lost=2", one volume has two units on the disks that were unavailable a round earlier.</summary>
+    private ClusterSnapshot CountLostUnits(ClusterSnapshot snapshot)
+    {
+        var lost = Enumerable.Range(1, 9).FirstOrDefault(units => Has("lost", $"{units}"));
+        var damage = new VolumeDamage(snapshot.CodeModes.Only!.Number, lost, lost, lost);
+        return snapshot with
+        {
+            LostUnits =
+                lost == 0
+                    ? LostUnits.None
+                    : new([.. Analysis.Storage.DiskMap.Unavailable], LostUnits.None.Counts.Add(damage, 1), []),
+        };
     }
 
     private ClusterSnapshot ReadHosts(ClusterSnapshot snapshot) =>

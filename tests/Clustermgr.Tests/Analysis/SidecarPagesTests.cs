@@ -150,14 +150,28 @@ public sealed class SidecarPagesTests
     }
 
     [Theory]
-    [InlineData(CutOff, "a", 45)]
-    [InlineData(CutOff, "c", 0)]
-    [InlineData("30 off=1", "a", 0)]
-    public void ASidecarWithoutAMajorityWaitsBeforeItBlamesAnotherMember(string script, string member, int seconds)
+    [InlineData(CutOff, PageKind.MemberFault, "a", 45)]
+    [InlineData(CutOff, PageKind.MemberFault, "c", 0)]
+    [InlineData(CutOff, PageKind.AllClientsFail, "requests", 0)]
+    [InlineData("30 off=1", PageKind.MemberFault, "a", 0)]
+    public void ASidecarWithoutAMajorityWaitsOnlyBeforeItBlamesAnotherMember(
+        string script,
+        PageKind kind,
+        string subject,
+        int seconds
+    )
     {
-        var fault = new PageCandidate(new(PageKind.MemberFault, member), PageTrigger.RequestsFail, null);
+        var fault = new PageCandidate(new(kind, subject), PageTrigger.RequestsFail, null);
 
         Assert.Equal(seconds, Play(script).Analysis.Sidecar.DoubtOtherMember(fault).MinDelay.TotalSeconds);
+    }
+
+    [Fact]
+    public void ACentralExporterWithoutAMajorityBlamesAMemberAtOnce()
+    {
+        var fault = new PageCandidate(new(PageKind.MemberFault, "a"), PageTrigger.RequestsFail, null);
+
+        Assert.Equal(TimeSpan.Zero, PagedCluster.Play(CutOff).Analysis.Sidecar.DoubtOtherMember(fault).MinDelay);
     }
 
     private static PagedCluster Play(string script) =>

@@ -5,6 +5,8 @@ namespace Clustermgr.Tests.Analysis;
 /// <summary>Which disks, hosts and repairs page, and when. <see cref="PagedCluster"/> explains the scripts.</summary>
 public sealed class StoragePagesTests
 {
+    private const string ThreeRepairs = "repairing=001 repairing=101 repairing=201";
+
     [Theory]
     [InlineData("30 broken=121, 90", "0 +DiskBroken disk 121, 90 -DiskBroken disk 121")]
     [InlineData("30 repairing=121", "0 +DiskBroken disk 121")]
@@ -48,6 +50,27 @@ public sealed class StoragePagesTests
     [InlineData("615 broken=101 broken=111", "0 +DiskBroken disk 101, 0 +DiskBroken disk 111")]
     public void LostDisksPageByTheirNumberUnlessTheRiskIsKnownToBeLow(string script, string timeline) =>
         Assert.Equal(timeline, PagedCluster.Play(script).Timeline);
+
+    [Theory]
+    [InlineData($"420 {ThreeRepairs} lost=2", "")]
+    [InlineData($"420 {ThreeRepairs} lost=3", "300 Firing")]
+    [InlineData($"420 {ThreeRepairs} lost=4", "300 Firing")]
+    [InlineData($"420 {ThreeRepairs} lost=3, 420 {ThreeRepairs}", "300 Firing, 420 Held")]
+    public void AVolumeWithoutParityPagesAndIsHeldWhileItsUnitsAreNotCounted(string script, string states) =>
+        Assert.Equal(
+            states,
+            PagedCluster
+                .Play(script)
+                .Trace(paging => paging.Open.FirstOrDefault(page => page.Key.Kind == PageKind.DataAtRisk)?.State)
+        );
+
+    [Fact]
+    public void ThePageAboutVolumesEndsWhenTheyHaveParityAgain() =>
+        Assert.EndsWith(
+            "300 +DataAtRisk volumes, 480 -DataAtRisk volumes",
+            PagedCluster.Play($"420 {ThreeRepairs} lost=3, 420 {ThreeRepairs} lost=2").Timeline,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void HostsWhoseHeartbeatsAMemberMayHaveLostDoNotPage() =>
