@@ -71,8 +71,16 @@ public sealed class UnreachableRackTests : IDisposable
     [Theory]
     [InlineData(1, 2)]
     [InlineData(0, 1, 2)]
-    public void AFirewallBeforeWholeIdcsLeavesTheImpactKnown(params int[] idcs) =>
-        Assert.False(Judge(GetHosts(idcs)).Report.IsImpactUnknown);
+    public void AFirewallBeforeWholeIdcsLeavesTheImpactKnownAndIsNamed(params int[] idcs)
+    {
+        var (report, _) = Judge(GetHosts(idcs));
+
+        Assert.False(report.IsImpactUnknown);
+        Assert.Contains(
+            $"this trusts the heartbeats of {idcs.Length * HostsPerIdc} blobnodes that no probe has reached",
+            report.Notes
+        );
+    }
 
     /// <summary>The silent hosts are the first in the list, and more than can be probed before the deadline.</summary>
     [Theory]
@@ -97,7 +105,13 @@ public sealed class UnreachableRackTests : IDisposable
     }
 
     [Fact]
-    public void AnUnreachableRackLeavesTheImpactKnown() => Assert.False(Judge(Rack).Report.IsImpactUnknown);
+    public void AnUnreachableRackLeavesTheImpactKnownWithoutTrustingHeartbeats()
+    {
+        var (report, _) = Judge(Rack);
+
+        Assert.False(report.IsImpactUnknown);
+        Assert.DoesNotContain(report.Notes, note => note.Contains("heartbeats", StringComparison.Ordinal));
+    }
 
     [Fact]
     public void AFirewallThatDropsAllProbesCostsTwoTimeouts()
