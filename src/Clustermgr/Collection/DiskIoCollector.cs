@@ -143,7 +143,8 @@ public sealed class DiskIoCollector(
         var unread = UnreadSource.AreMany(reasons.Count(reason => reason is not null), reasons.Count)
             ? reasons.Max(StringComparer.Ordinal)
             : null;
-        if (records != Records || unread is not null || !state.Snapshot.Unread.IsEmpty)
+        // Before the first attempt, a failure that an earlier process has saved is not over.
+        if (records != Records || unread is not null || (_attempts.Count > 0 && !state.Snapshot.Unread.IsEmpty))
         {
             state.Apply(before =>
                 (before with { At = clock.Now, DiskIo = records }).NoteRead(

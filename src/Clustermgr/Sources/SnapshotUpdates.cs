@@ -13,6 +13,10 @@ namespace Clustermgr.Sources;
 /// configuration.</summary>
 public static class SnapshotUpdates
 {
+    /// <summary>A request that a new process has not sent by then is no longer needed. This is shorter than the delay
+    /// of StaleData.</summary>
+    private static readonly TimeSpan FirstTriedWithin = TimeSpan.FromMinutes(2);
+
     extension(ClusterSnapshot before)
     {
         /// <summary>Counts one request of any endpoint and drops stale data.</summary>
@@ -125,7 +129,9 @@ public static class SnapshotUpdates
                 var retriedWithin = intervals.Max() + TimeSpan.FromMinutes(1);
                 snapshot = snapshot with
                 {
-                    Unread = snapshot.Unread.RemoveAll(source => snapshot.At - source.At > retriedWithin),
+                    Unread = snapshot.Unread.RemoveAll(source =>
+                        snapshot.At > (source.At + retriedWithin ?? snapshot.BeganAt + FirstTriedWithin)
+                    ),
                 };
             }
             // Allow for the duration of the next scan, assuming that it takes as long as the last one.

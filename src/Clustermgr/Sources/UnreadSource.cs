@@ -4,7 +4,8 @@ namespace Clustermgr.Sources;
 /// guard takes a missing answer for a good one.</summary>
 /// <param name="Group">The label "endpoint" of the ticket StaleData.</param>
 /// <param name="Request">What an operator would request to see the failure, such as /disk/droppinglist.</param>
-public sealed record UnreadSource(string Group, string Request, string Reason, DateTimeOffset Since, DateTimeOffset At)
+/// <param name="At">The last attempt; null if only an earlier process has made one.</param>
+public sealed record UnreadSource(string Group, string Request, string Reason, DateTimeOffset Since, DateTimeOffset? At)
 {
     public const string Blobnodes = "blobnodes",
         Access = "access",

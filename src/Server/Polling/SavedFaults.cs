@@ -129,7 +129,7 @@ internal sealed record SavedFaults(
                 select source with
                 {
                     Since = snapshot.ToWallClock(source.Since),
-                    At = default,
+                    At = null,
                 },
             ]
         );
@@ -157,7 +157,7 @@ internal sealed record SavedFaults(
                     where isRecent && source.Since <= start.Snapshot.At
                     select source with
                     {
-                        At = start.Snapshot.At,
+                        At = null,
                     },
                 ],
                 ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],

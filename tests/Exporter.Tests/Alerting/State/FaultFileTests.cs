@@ -2,6 +2,8 @@ namespace ClustermgrExporter.Tests.Alerting.State;
 
 public sealed class FaultFileTests
 {
+    private const string NoMetrics = "process 2 nometrics; process 3 nometrics";
+
     [Theory]
     [InlineData("io 5 corrupt", "inspect 5 reset", "disk_corrupt")]
     [InlineData("io 5 hung", "process 2 nometrics", "disk_hung", Traits = [Tier.Name, Tier.Sweeps])]
@@ -86,6 +88,33 @@ public sealed class FaultFileTests
             Assert.False(recorded.Polled.Analysis.Diagnosis.Holds(ConditionKind.DiskHung));
             Assert.DoesNotContain(recorded.Polled.Analysis.Paging.Open, page => page.HasVote);
         }
+    }
+
+    [Fact]
+    public async Task ARequestThatGoesOnFailingKeepsItsAgeWhileARestartedExporterFindsTheHosts()
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(120, NoMetrics);
+        var since = recorded.Polled.Analysis.Snapshot.Unread.Single().Since;
+
+        await recorded.RestartAsync(30, "kill all");
+        recorded.Run(10);
+        recorded.Run(300, "start all");
+
+        Assert.Equal(since, recorded.Polled.Analysis.Snapshot.Unread.Single().Since);
+    }
+
+    /// <summary>The ticket has a delay of five minutes.</summary>
+    [Fact]
+    public async Task ARequestThatIsNotSentAfterARestartIsForgottenBeforeItsTicket()
+    {
+        using var recorded = new RecordedCluster();
+        recorded.Run(120, NoMetrics);
+
+        await recorded.RestartAsync(600, "firewall reject");
+        recorded.Run(150);
+
+        Assert.False(recorded.Polled.Analysis.Diagnosis.Holds(ConditionKind.StaleData));
     }
 
     [Fact]
