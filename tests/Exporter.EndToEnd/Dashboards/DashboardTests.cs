@@ -103,8 +103,12 @@ public sealed class DashboardTests(DashboardClusters clusters) : IClassFixture<D
                 query,
                 async stop =>
                 {
-                    // The store receives the samples a moment later.
-                    var at = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() - 4;
+                    // Compare at a time that the store has reached: on a busy machine, it lags by minutes.
+                    var reached = await clusters.Store.ValueAsync(
+                        "min(max by (prometheus_replica) (timestamp(up)))",
+                        stop
+                    );
+                    var at = (long)(reached ?? 0) - 4;
                     one = await ShowAtAsync(clusters.Prometheus, query, at, stop);
                     pair = await ShowAtAsync(clusters.Store, query, at, stop);
                     return one.Length > 0 && one == pair;
