@@ -87,7 +87,7 @@ public sealed class ClientErrorTests
     {
         var analysis = Analyze("0:00 traffic 10; 0:00 access careless on", ServerVersion.V350);
 
-        Assert.Equal(0, analysis.Clients.Requests.GetRate(requests => requests.Writes).FailedShare);
+        Assert.Equal(0, analysis.Clients.Requests.GetFailedShare(requests => requests.Writes));
     }
 
     [Theory]
@@ -111,11 +111,13 @@ public sealed class ClientErrorTests
     [Theory]
     [InlineData(0, null)]
     [InlineData(10, 0.0)]
-    public void WithoutTrafficTheShareOfFailuresIsUnknown(int traffic, double? share) =>
-        Assert.Equal(
-            (3.0 * traffic, share),
-            Analyze($"0:00 traffic {traffic}").Clients.Requests.GetRate(requests => requests.Writes)
-        );
+    public void WithoutTrafficTheShareOfFailuresIsUnknown(int traffic, double? share)
+    {
+        var measured = Analyze($"0:00 traffic {traffic}").Clients.Requests;
+
+        Assert.Equal(3.0 * traffic, measured.GetRate(requests => requests.Writes));
+        Assert.Equal(share, measured.GetFailedShare(requests => requests.Writes));
+    }
 
     private static ClusterAnalysis Analyze(string steps, ServerVersion version = ServerVersion.Master2025)
     {

@@ -30,6 +30,18 @@ public sealed class ShownNumbersTests
         Assert.Equal(tile, $"{new RequestsDocument(run.Exporter.Analysis.Clients.Requests).FormatFailures()}");
     }
 
+    [Fact]
+    public void FailuresThatFollowEachOtherDoNotAddUpInTheTile()
+    {
+        using var run = new MeasuredRun("100 process ACCESS stranded z1; 207 process ACCESS none z1; 212 failures 37");
+
+        for (var second = 224; second < 280; second += 10)
+        {
+            var requests = run.PlayUntil(second).Exporter.Analysis.Clients.Requests;
+            Assert.InRange(new RequestsDocument(requests).FailedWriteShare!.Value, 0.3, 0.37);
+        }
+    }
+
     [Theory]
     [InlineData("failures 100", "failures 0")]
     [InlineData("process ACCESS stranded z1", "process ACCESS none z1")]

@@ -182,20 +182,38 @@ public sealed class ClientRequests
             ? Math.Clamp((int)Math.Round(100 * share), 1, share < 1 ? 99 : 100)
             : null;
 
-    /// <summary>The requests per second of the last minute or more, and the share that currently fails.</summary>
-    public (double? PerSecond, double? FailedShare) GetRate(Func<Traffic, RequestCount> kind)
+    /// <summary>The requests per second of the last minute or more.</summary>
+    public double? GetRate(Func<Traffic, RequestCount> kind) =>
+        Measured.IsEmpty
+            ? null
+            : Measured
+                .Select(access =>
+                    access.Window.Sum(
+                        traffic => kind(Classify(traffic)),
+                        Snapshot.At,
+                        TrafficWindow.Minute,
+                        TrafficWindow.EnoughRequests
+                    )
+                )
+                .Sum(recent => recent.Count.All / Math.Max(1, recent.Length.TotalSeconds));
+
+    /// <summary>The share of the requests that currently fails. All services are summed over one period, or failures
+    /// that followed each other would add up.</summary>
+    public double? GetFailedShare(Func<Traffic, RequestCount> kind)
     {
-        var (perSecond, all, failed) = (0.0, 0.0, 0.0);
-        foreach (var window in Measured.Select(access => access.Window))
+        var windows = Measured.Select(access => access.Window).ToList();
+        var period = TrafficWindow
+            .Merge(windows)
+            .GetCurrent(Select, Snapshot.At, Snapshot.Settings.Paging.FailingShare);
+        var (all, failed) = (0.0, 0.0);
+        foreach (var window in windows)
         {
             // The readings of the services differ in length.
-            var (count, length) = window.GetCurrent(Select, Snapshot.At, Snapshot.Settings.Paging.FailingShare);
+            var (count, length) = window.Sum(Select, window.NewestAt ?? Snapshot.At, period.Length, minRequests: 0);
             all += count.All / Math.Max(1, length.TotalSeconds);
             failed += count.Failed / Math.Max(1, length.TotalSeconds);
-            var recent = window.Sum(Select, Snapshot.At, TrafficWindow.Minute, TrafficWindow.EnoughRequests);
-            perSecond += recent.Count.All / Math.Max(1, recent.Length.TotalSeconds);
         }
-        return (Measured.IsEmpty ? null : perSecond, all > 0 ? failed / all : null);
+        return all > 0 ? failed / all : null;
 
         RequestCount Select(Traffic traffic) => kind(Classify(traffic));
     }

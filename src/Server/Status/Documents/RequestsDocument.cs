@@ -8,10 +8,10 @@ namespace ClustermgrExporter.Status.Documents;
 /// <summary>The current requests of real clients, for the API, the status page and status.</summary>
 internal sealed class RequestsDocument(ClientRequests requests)
 {
-    public double? WritesPerSecond => requests.GetRate(traffic => traffic.Writes).PerSecond;
-    public double? ReadsPerSecond => requests.GetRate(traffic => traffic.Reads).PerSecond;
-    public double? FailedWriteShare => requests.GetRate(traffic => traffic.Writes).FailedShare;
-    public double? FailedReadShare => requests.GetRate(traffic => traffic.Reads).FailedShare;
+    public double? WritesPerSecond => requests.GetRate(traffic => traffic.Writes);
+    public double? ReadsPerSecond => requests.GetRate(traffic => traffic.Reads);
+    public double? FailedWriteShare => requests.GetFailedShare(traffic => traffic.Writes);
+    public double? FailedReadShare => requests.GetFailedShare(traffic => traffic.Reads);
 
     /// <summary>Null unless an access service reports durations.</summary>
     public LatencyDocument? WriteLatency => Recent is { } recent ? new(recent.Writes) : null;
