@@ -12,7 +12,7 @@ public sealed class TrueNumbersTests
     /// <summary>Seeds with rare combinations of faults.</summary>
     private const string RareSeeds =
         "1798839239,1798839273,1798860784,1798860839,1798875214,1798875265,1798875281,1798883885,"
-        + "1798909950,1798917701";
+        + "1798909950,1798917701,1798920270,1799532991";
 
     /// <summary>Each fault, and the command that ends it.</summary>
     private static readonly (string Begin, string End)[] Faults =
@@ -75,8 +75,6 @@ public sealed class TrueNumbersTests
     [Theory, Trait(Tier.Name, Tier.Sweeps)]
     // The last reading has 9% of failures, after others with 100%. It is taken for one second of a total outage.
     [InlineData(1798920267, "writes are said to resume at 801 s")]
-    // Hosts are probed in turn, so some hosts of a dead IDC are found a poll before the others.
-    [InlineData(1798920270, "564 s: (volumes_degraded, code_mode=EC6P6,missing=3) is 79")]
     public void AKnownDefectIsTheOnlyMistakeOfItsSeed(int seed, string mistake)
     {
         var (steps, end) = Draw(seed);

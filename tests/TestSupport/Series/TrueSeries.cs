@@ -44,9 +44,16 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         new("disks_registered", Poll, CountRegisteredDisks),
         new("disk_units", DiskLists, CountUnitsOfFailedDisks),
         new("worst_volume_units_left", DiskLists, state => [("kind=exact", 6 - CountMissing(state).Max())]),
-        new("volumes_degraded", DiskLists, CountDegradedVolumes),
+        new("volumes_degraded", DiskLists, state => AddUpDegraded(CountMissing(state).CountBy(units => units)))
+        {
+            Read = shown => shown.Count == 0 ? [] : AddUpDegraded(ParseDegraded(shown)),
+        },
         new("disks_by_health", DiskHealth, CountHungDisks),
     ];
+
+    /// <summary>Turns the series that the exporter shows, by their labels, into the values to compare.</summary>
+    public Func<Dictionary<string, double>, IEnumerable<(string Labels, double Value)>> Read { get; private init; } =
+        shown => shown.Select(one => (one.Key, one.Value));
 
     /// <summary>Whether the value combines the lists of disks with probes or counters.</summary>
     public bool HasSeveralSources(string labels) =>
@@ -142,13 +149,19 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
             )
         );
 
-    private static IEnumerable<(string, double)> CountDegradedVolumes(SimulationState state)
+    /// <summary>Counts the volumes that lack at least so many units. Each host has its own probe, so the hosts of a
+    /// dead IDC are found in turn. Meanwhile, only these sums lie between their old and their new value.</summary>
+    private static IEnumerable<(string, double)> AddUpDegraded(IEnumerable<KeyValuePair<int, int>> volumes)
     {
-        var volumes = CountMissing(state).ToLookup(missing => missing);
-        return Enumerable
-            .Range(1, 12)
-            .Select(missing => ($"code_mode=EC6P6,missing={missing}", (double)volumes[missing].Count()));
+        var counts = volumes.ToList();
+        return from least in Enumerable.Range(1, 12)
+            select ($"missing>={least}", (double)counts.Where(count => count.Key >= least).Sum(count => count.Value));
     }
+
+    private static IEnumerable<KeyValuePair<int, int>> ParseDegraded(Dictionary<string, double> shown) =>
+        from one in shown
+        let missing = one.Key.Replace("code_mode=EC6P6,missing=", "", StringComparison.Ordinal)
+        select KeyValuePair.Create(int.Parse(missing, CultureInfo.InvariantCulture), (int)one.Value);
 
     private static IEnumerable<(string, double)> CountHungDisks(SimulationState state) =>
         [("state=hung", state.Inventory.Disks.Count(disk => disk.Device.Fault == DiskFault.Hung))];

@@ -67,9 +67,10 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         }
         IEnumerable<string?> mistakes =
         [
-            .. TrueSeries.All.SelectMany(series =>
-                shown.Series.Where(one => one.Key.Name == series.Name).Select(one => CheckSeries(series, one, now))
-            ),
+            .. from series in TrueSeries.All
+            let named = shown.Series.Where(one => one.Key.Name == series.Name)
+            from one in series.Read(named.ToDictionary(one => one.Key.Labels, one => one.Value))
+            select CheckSeries(series, new((series.Name, one.Labels), one.Value), now),
             CheckShare("the tile", Writes, shown.Requests.FailedWriteShare, now),
             CheckShare("the tile", Reads, shown.Requests.FailedReadShare, now),
             .. shown
