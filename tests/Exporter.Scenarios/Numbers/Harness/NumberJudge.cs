@@ -22,6 +22,8 @@ internal sealed partial class NumberJudge(MeasuredRun run)
     /// <summary>The default of rules.set.SomeClientsFail.percent.</summary>
     private const double FailingShare = 0.05;
 
+    private const double NearlyAll = 0.9;
+
     private const double Rounding = 0.01;
 
     private static readonly Kind Writes = new("writes", sent => sent.FailedWrites, one => one.WriteFailures),
@@ -125,11 +127,19 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         {
             1 => shares.Min() > FailingShare + Rounding,
             0.5 => (halfMinute.Max() == 0 && !HaveFailuresReturned(now)) || halfMinute.Min() == 1,
-            0 => shares.Max() < 0.9,
+            0 => shares.Max() < NearlyAll && !HasMinuteFailed(now),
             _ => false,
         };
         return isWrong ? $"cluster_can_write is {shown}, but {shares.Min():P0} to {shares.Max():P0} failed" : null;
     }
+
+    /// <summary>Whether nearly all writes have failed in the minute before a recent reading.</summary>
+    private bool HasMinuteFailed(int now) =>
+        Enumerable
+            .Sequence(now - ReadingAge, now, 1)
+            .Any(end =>
+                Enumerable.Range(end - Minute + 1, Minute).Average(second => GetShare(Writes, second)) >= NearlyAll
+            );
 
     /// <summary>After a second wave within five minutes, there is no all-clear for two minutes. A wave can also be a
     /// change of the share, because each access service has its own verdict.</summary>
