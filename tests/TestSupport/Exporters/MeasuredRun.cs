@@ -10,6 +10,7 @@ internal sealed partial class MeasuredRun : IDisposable
     private readonly ManualClock _clock = new();
     private readonly DateTimeOffset _start;
     private readonly ILookup<int, string[]> _steps;
+    private readonly HashSet<string> _refusedDisks = [];
 
     /// <param name="steps">Such as "60 kill 2 3; 180 start 2 3".</param>
     public MeasuredRun(string steps, SimulatorOptions? options = null, RuleSettings? rules = null)
@@ -41,7 +42,7 @@ internal sealed partial class MeasuredRun : IDisposable
         while (Seconds.Count <= end)
         {
             var sent = Cluster.SendClientRequests();
-            foreach (var words in _steps[Seconds.Count])
+            foreach (var words in _steps[Seconds.Count].Where(IsAccepted))
             {
                 IncidentSteps.Do(Cluster, words);
             }
@@ -72,6 +73,21 @@ internal sealed partial class MeasuredRun : IDisposable
 
     [GeneratedRegex("""^clustermgr_(\w+){cluster="[^"]+",?(.*)} (\S+)$""", RegexOptions.Multiline)]
     private static partial Regex SeriesLine();
+
+    /// <summary>Without a quorum, clustermgr refuses to change a disk. It refuses the later changes too, because they
+    /// skip a state.</summary>
+    private bool IsAccepted(string[] step)
+    {
+        if (step is not ["disk", var id, ..])
+        {
+            return true;
+        }
+        if (Cluster.State.Raft.ServingLeader is null)
+        {
+            _refusedDisks.Add(id);
+        }
+        return !_refusedDisks.Contains(id);
+    }
 
     private Dictionary<(string Name, string Labels), double> FindTrueSeries() =>
         TrueSeries
