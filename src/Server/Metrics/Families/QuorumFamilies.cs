@@ -76,10 +76,11 @@ internal static class QuorumFamilies
         PerCluster(
             "clustermgr_cluster_can_write",
             "1 if clients can write to the cluster, 0.5 if only some writes succeed, 0 if none do.",
-            "After repeated failures, the value stays below 1 until two minutes pass without a failure. The value "
-                + "comes from the canary and from the requests of real clients. If neither is configured, the value "
-                + "is inferred from the health of members and proxies. Absent while the exporter cannot tell, for "
-                + "example in a sidecar that has lost its network.",
+            "It is also 0 while at least 90% of writes fail, measured over a minute. After repeated failures, the "
+                + "value stays below 1 until two minutes pass without a failure. The value comes from the canary and "
+                + "from the requests of real clients. If neither is configured, the value is inferred from the health "
+                + "of members and proxies. Absent while the exporter cannot tell, for example in a sidecar that has "
+                + "lost its network.",
             analysis =>
                 !SeesClients(analysis.AllMembers.Snapshot)
                     ? default
