@@ -54,14 +54,8 @@ internal sealed partial class MeasuredRun : IDisposable
         return this;
     }
 
-    /// <summary>Counts the sources that had a change to find in a period: disk lists, probes and I/O
-    /// counters.</summary>
-    public int CountChangedSources(int from, int to) =>
-        _steps
-            .Where(due => due.Key >= from && due.Key <= to)
-            .SelectMany(due => due, (_, words) => words[0])
-            .Intersect(["disk", "host", "io"])
-            .Count();
+    public IEnumerable<string[]> GetSteps(int from, int to) =>
+        _steps.Where(due => due.Key >= from && due.Key <= to).SelectMany(due => due);
 
     public double ToSeconds(DateTimeOffset at) => (at - _start).TotalSeconds;
 

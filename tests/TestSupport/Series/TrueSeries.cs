@@ -55,11 +55,18 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
     public Func<Dictionary<string, double>, IEnumerable<(string Labels, double Value)>> Read { get; private init; } =
         shown => shown.Select(one => (one.Key, one.Value));
 
-    /// <summary>Whether the value combines the lists of disks with probes or counters.</summary>
-    public bool HasSeveralSources(string labels) =>
-        Lag == DiskLists
-        && Name != "disk_units"
-        && (Name != "disks" || labels.EndsWith("silent", StringComparison.Ordinal));
+    /// <summary>Names the source that must notice a step, if the value combines several: the lists of disks, probes and
+    /// I/O counters, or the members.</summary>
+    public string? FindSource(string labels, string[] step) =>
+        step switch
+        {
+            ["disk" or "host" or "io", ..]
+                when Lag == DiskLists
+                    && Name != "disk_units"
+                    && (Name != "disks" || labels.EndsWith("silent", StringComparison.Ordinal)) => step[0],
+            ["kill" or "start" or "isolate" or "heal", .. var members] when Lag == Raft => string.Join(' ', members),
+            _ => null,
+        };
 
     /// <summary>Without a leader, the lists cannot be read, so what follows from them keeps its last value.</summary>
     public IEnumerable<(string Labels, double Value)> GetValues(SimulationState state) =>

@@ -101,7 +101,8 @@ internal sealed partial class NumberJudge(MeasuredRun run)
             return null;
         }
         // Each source is late by its own interval, so two close changes can be found in the opposite order.
-        if (series.HasSeveralSources(shown.Key.Labels) && run.CountChangedSources(now - series.Lag, now) > 1)
+        var sources = run.GetSteps(now - series.Lag, now).Select(step => series.FindSource(shown.Key.Labels, step));
+        if (sources.OfType<string>().Distinct().Count() > 1)
         {
             return null;
         }
