@@ -12,7 +12,7 @@ public sealed class TrueNumbersTests
     /// <summary>Seeds with rare combinations of faults.</summary>
     private const string RareSeeds =
         "1798839239,1798839273,1798860784,1798860839,1798875214,1798875265,1798875281,1798883885,"
-        + "1798909950,1798917701,1798920270,1799532991,1799533084,5008,6039";
+        + "1798909950,1798917701,1798920267,1798920270,1799532991,1799533084,5008,6034,6039";
 
     /// <summary>Each fault, and the command that ends it.</summary>
     private static readonly (string Begin, string End)[] Faults =
@@ -70,18 +70,6 @@ public sealed class TrueNumbersTests
         using var run = new MeasuredRun(steps, new() { Seed = 1798839339 }).PlayUntil(end);
 
         Assert.Empty(new NumberJudge(run).FindMistakes());
-    }
-
-    [Theory, Trait(Tier.Name, Tier.Sweeps)]
-    // The last reading has 9% of failures, after others with 100%. It is taken for one second of a total outage.
-    [InlineData(1798920267, "writes are said to resume at 801 s")]
-    public void AKnownDefectIsTheOnlyMistakeOfItsSeed(int seed, string mistake)
-    {
-        var (steps, end) = Draw(seed);
-
-        using var run = new MeasuredRun(steps, new() { Seed = (ulong)seed }).PlayUntil(end + Aftermath);
-
-        Assert.StartsWith(mistake, Assert.Single(new NumberJudge(run).FindMistakes()), StringComparison.Ordinal);
     }
 
     /// <summary>Draws four faults, which may overlap. Consecutive seeds begin with different ones.</summary>

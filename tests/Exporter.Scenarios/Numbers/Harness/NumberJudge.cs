@@ -169,7 +169,7 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         // A failure that is shorter than a reading may be too small a part of it.
         if (
             !AreNear(recorded, FindFailures(kind, MaxPause))
-            || !AreNear(real.FindAll(range => range.To - range.From > Reading), recorded)
+            || !AreNear(real.FindAll(range => range.To - range.From > Reading).ConvertAll(Shorten), recorded)
         )
         {
             yield return $"{kind.Name} failed at {string.Join(", ", real)}; recorded: {string.Join(", ", recorded)}";
@@ -178,18 +178,28 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         foreach (var resumed in events.Where(one => one.Change.Sentence == $"client {kind.Name} resumed"))
         {
             var at = (int)run.ToSeconds(resumed.At);
-            var shares = Enumerable.Range(at - Reading, (2 * Reading) + 1).Select(second => GetShare(kind, second));
+            var shares = Enumerable
+                .Sequence(at - Reading, at + Reading + CountUnseenSeconds(kind, at + Reading), 1)
+                .Select(second => GetShare(kind, second));
             if (shares.All(share => share < FailingShare) || shares.All(share => share >= FailingShare))
             {
                 yield return $"{kind.Name} are said to resume at {at} s, but failed at {string.Join(", ", real)}";
             }
         }
 
+        (int From, int To) Shorten((int From, int To) range) =>
+            (range.From, range.To - CountUnseenSeconds(kind, range.To));
+
         // Whether each second of some periods lies within one reading of the others.
         static bool AreNear(List<(int From, int To)> some, List<(int From, int To)> others) =>
             some.SelectMany(range => Enumerable.Range(range.From, range.To - range.From + 1))
                 .All(second => others.Exists(other => second >= other.From - Reading && second <= other.To + Reading));
     }
+
+    /// <summary>For how long failures can go on at the share of this second, while their last reading stays below the
+    /// failing share.</summary>
+    private int CountUnseenSeconds(Kind kind, int second) =>
+        GetShare(kind, second) is >= FailingShare and var share ? (int)(Reading * FailingShare / share) : 0;
 
     /// <summary>Failures below the failing share belong to no incident, or to one that is open anyway. That
     /// can apply to the first and the last reading of each period.</summary>
