@@ -17,7 +17,7 @@ public sealed class ExploredPagesTests
     /// <summary>Seeds with rare combinations of faults.</summary>
     private const string RareSeeds =
         "1798839305,1798839362,1798839462,1798861258,1798861357,1798875333,1798875685,1798883902,"
-        + "1798884479,1798884505";
+        + "1798884479,1798884505,1799536354";
 
     /// <summary>Each fault, the commands that end it, and the page that it must raise if it is the only one.</summary>
     private static readonly Fault[] Faults =
@@ -198,8 +198,7 @@ public sealed class ExploredPagesTests
             {
                 // When a cause has ended, failures are counted anew. Waves of them then need about two minutes.
                 var wasPaged = _pages.Exists(page =>
-                    page.From <= now
-                    && !(page.To <= now - (page.Alert.EndsWith("ClientsFail", StringComparison.Ordinal) ? 60 : 150))
+                    page.From <= now && !(page.To <= now - (IsAboutImpact(page) ? 60 : 150))
                 );
                 if (HaveClientsFailed(now, patience, perMinute: 20) && !wasPaged)
                 {
@@ -227,6 +226,11 @@ public sealed class ExploredPagesTests
                 ", ",
                 _pages.Select(page => $"{page.Alert} {page.GetLabel("subject")} {page.From}-{page.To}")
             );
+
+        /// <summary>A page about dead proxies or access services has the same name, but is about a cause.</summary>
+        private static bool IsAboutImpact(SentPage page) =>
+            page.Alert.EndsWith("ClientsFail", StringComparison.Ordinal)
+            && Regex.IsMatch($"{page.GetLabel("subject")}", "^(requests|clients)");
 
         private bool IsOpen(int now, string name) =>
             _pages.Exists(page =>
