@@ -43,6 +43,16 @@ public sealed class ShownNumbersTests
     }
 
     [Theory]
+    [InlineData("process ACCESS none z1", 0)]
+    [InlineData("failures 100", 1)]
+    public void TheTileFollowsAtOnceWhenTheOutageOfOneServiceEndsOrSpreads(string step, double share)
+    {
+        using var run = new MeasuredRun($"100 process ACCESS stranded z1; 207 {step}").PlayUntil(224);
+
+        Assert.Equal(share, new RequestsDocument(run.Exporter.Analysis.Clients.Requests).FailedWriteShare);
+    }
+
+    [Theory]
     [InlineData("failures 100", "failures 0")]
     [InlineData("process ACCESS stranded z1", "process ACCESS none z1")]
     [InlineData("service PROXY off z1", "service PROXY on z1")]

@@ -197,23 +197,26 @@ public sealed class ClientRequests
                 )
                 .Sum(recent => recent.Count.All / Math.Max(1, recent.Length.TotalSeconds));
 
-    /// <summary>The share of the requests that currently fails. All services are summed over one period, or failures
-    /// that followed each other would add up.</summary>
+    /// <summary>The share of the requests that currently fails. Each service has its own period, so failures that
+    /// followed each other can add up. The worst reading of all services together is therefore the limit.</summary>
     public double? GetFailedShare(Func<Traffic, RequestCount> kind)
     {
-        var windows = Measured.Select(access => access.Window).ToList();
-        var period = TrafficWindow
-            .Merge(windows)
-            .GetCurrent(Select, Snapshot.At, Snapshot.Settings.Paging.FailingShare);
-        var (all, failed) = (0.0, 0.0);
-        foreach (var window in windows)
+        var (all, failed, longest) = (0.0, 0.0, TimeSpan.Zero);
+        foreach (var window in Measured.Select(access => access.Window))
         {
             // The readings of the services differ in length.
-            var (count, length) = window.Sum(Select, window.NewestAt ?? Snapshot.At, period.Length, minRequests: 0);
+            var (count, length) = window.GetCurrent(Select, Snapshot.At, Snapshot.Settings.Paging.FailingShare);
             all += count.All / Math.Max(1, length.TotalSeconds);
             failed += count.Failed / Math.Max(1, length.TotalSeconds);
+            longest = length > longest ? length : longest;
         }
-        return all > 0 ? failed / all : null;
+        var readings =
+            from access in Measured
+            from sample in access.Window.Samples
+            where access.Window.NewestAt - sample.At <= longest
+            group Select(sample.Traffic) by sample.At into counts
+            select counts.Aggregate((sum, count) => sum.Add(count)).FailedShare;
+        return all > 0 ? Math.Min(failed / all, readings.Max() ?? 1) : null;
 
         RequestCount Select(Traffic traffic) => kind(Classify(traffic));
     }

@@ -26,19 +26,6 @@ public sealed record TrafficWindow(ImmutableArray<TrafficSample> Samples)
 
     public DateTimeOffset? NewestAt => Samples.IsEmpty ? null : Samples[^1].At;
 
-    /// <summary>Adds up the samples that were read together.</summary>
-    public static TrafficWindow Merge(IEnumerable<TrafficWindow> windows) =>
-        new([
-            .. from sample in windows.SelectMany(window => window.Samples)
-            group sample by sample.At into read
-            orderby read.Key
-            select new TrafficSample(
-                read.Key,
-                read.Min(sample => sample.Length),
-                Traffic.Sum(read.Select(sample => sample.Traffic))
-            ),
-        ]);
-
     public TrafficWindow Add(TrafficSample sample, TimeSpan retention) =>
         new([.. Samples.SkipWhile(old => sample.At - old.At >= retention), sample]);
 
