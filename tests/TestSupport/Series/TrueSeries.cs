@@ -56,7 +56,7 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         shown => shown.Select(one => (one.Key, one.Value));
 
     /// <summary>Names the source that must notice a step, if the value combines several: the lists of disks, probes and
-    /// I/O counters, or the members.</summary>
+    /// I/O counters. A member's start shows at the next poll, and a partition only in the leader's flags.</summary>
     public string? FindSource(string labels, string[] step) =>
         step switch
         {
@@ -64,7 +64,7 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
                 when Lag == DiskLists
                     && Name != "disk_units"
                     && (Name != "disks" || labels.EndsWith("silent", StringComparison.Ordinal)) => step[0],
-            ["kill" or "start" or "isolate" or "heal", .. var members] when Lag == Raft => string.Join(' ', members),
+            ["start" or "isolate", ..] when Lag == Raft => step[0],
             _ => null,
         };
 
