@@ -42,6 +42,22 @@ public sealed class ShownNumbersTests
         }
     }
 
+    [Fact]
+    public void TheLongReadingOfAServiceThatReturnsHidesNoFailuresInTheTile()
+    {
+        // A blocked service gets no requests, so a burst gives its reading those of three minutes.
+        using var run = new MeasuredRun(
+            "100 traffic 3700; 105 traffic 100; 105 process ACCESS blocked z2; "
+                + "280 process ACCESS stranded z1; 285 process ACCESS none z2"
+        ).PlayUntil(294);
+
+        Assert.Equal(
+            1 / 3.0,
+            new RequestsDocument(run.Exporter.Analysis.Clients.Requests).FailedWriteShare!.Value,
+            0.01
+        );
+    }
+
     [Theory]
     [InlineData("process ACCESS none z1", 0)]
     [InlineData("failures 100", 1)]

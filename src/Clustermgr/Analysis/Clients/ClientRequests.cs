@@ -201,22 +201,21 @@ public sealed class ClientRequests
     /// followed each other can add up. The worst reading of all services together is therefore the limit.</summary>
     public double? GetFailedShare(Func<Traffic, RequestCount> kind)
     {
-        var (all, failed, longest) = (0.0, 0.0, TimeSpan.Zero);
-        foreach (var window in Measured.Select(access => access.Window))
+        var current = Measured
+            .Select(access => access.Window.GetCurrent(Select, Snapshot.At, Snapshot.Settings.Paging.FailingShare))
+            .ToList();
+        if (CombineShares(current) is not { } share)
         {
-            // The readings of the services differ in length.
-            var (count, length) = window.GetCurrent(Select, Snapshot.At, Snapshot.Settings.Paging.FailingShare);
-            all += count.All / Math.Max(1, length.TotalSeconds);
-            failed += count.Failed / Math.Max(1, length.TotalSeconds);
-            longest = length > longest ? length : longest;
+            return null;
         }
+        var longest = current.Max(period => period.Length);
         var readings =
             from access in Measured
             from sample in access.Window.Samples
             where access.Window.NewestAt - sample.At <= longest
-            group Select(sample.Traffic) by sample.At into counts
-            select counts.Aggregate((sum, count) => sum.Add(count)).FailedShare;
-        return all > 0 ? Math.Min(failed / all, readings.Max() ?? 1) : null;
+            group (Select(sample.Traffic), sample.Length) by sample.At into reading
+            select CombineShares(reading);
+        return Math.Min(share, readings.Max() ?? 1);
 
         RequestCount Select(Traffic traffic) => kind(Classify(traffic));
     }
@@ -264,6 +263,18 @@ public sealed class ClientRequests
                 ? Message.Verbatim($"{access.Name}: {failure}")
                 : Messages.AccessNotMeasuredYet(access.Name),
         };
+
+    /// <summary>Weighs the services by their rates, because their periods differ in length.</summary>
+    private static double? CombineShares(IEnumerable<(RequestCount Count, TimeSpan Length)> services)
+    {
+        var (all, failed) = (0.0, 0.0);
+        foreach (var (count, length) in services)
+        {
+            all += count.All / Math.Max(1, length.TotalSeconds);
+            failed += count.Failed / Math.Max(1, length.TotalSeconds);
+        }
+        return all > 0 ? failed / all : null;
+    }
 
     /// <summary>Compares the moments of the service's newest failures, because a fault can come in waves.</summary>
     private bool DoOthersWork(AccessRecord access, Func<Traffic, RequestCount> kind)
