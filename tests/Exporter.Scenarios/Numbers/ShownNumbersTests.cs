@@ -30,10 +30,12 @@ public sealed class ShownNumbersTests
         Assert.Equal(tile, $"{new RequestsDocument(run.Exporter.Analysis.Clients.Requests).FormatFailures()}");
     }
 
-    [Fact]
-    public void FailuresThatFollowEachOtherDoNotAddUpInTheTile()
+    [Theory]
+    [InlineData("100 process ACCESS stranded z1; 207 process ACCESS none z1; 212 failures 37")]
+    [InlineData("100 failures 37; 211 failures 0; 211 process ACCESS stranded z1")]
+    public void TheTileKeepsItsLevelWhenFailuresMoveBetweenServices(string steps)
     {
-        using var run = new MeasuredRun("100 process ACCESS stranded z1; 207 process ACCESS none z1; 212 failures 37");
+        using var run = new MeasuredRun(steps);
 
         for (var second = 224; second < 280; second += 10)
         {

@@ -198,7 +198,7 @@ public sealed class ClientRequests
                 .Sum(recent => recent.Count.All / Math.Max(1, recent.Length.TotalSeconds));
 
     /// <summary>The share of the requests that currently fails. Each service has its own period, so failures that
-    /// followed each other can add up. The worst reading of all services together is therefore the limit.</summary>
+    /// move between them can count twice, or not at all. The readings of all services are the limits.</summary>
     public double? GetFailedShare(Func<Traffic, RequestCount> kind)
     {
         var current = Measured
@@ -209,13 +209,15 @@ public sealed class ClientRequests
             return null;
         }
         var longest = current.Max(period => period.Length);
-        var readings =
-            from access in Measured
+        List<double?> readings =
+        [
+            .. from access in Measured
             from sample in access.Window.Samples
             where access.Window.NewestAt - sample.At <= longest
             group (Select(sample.Traffic), sample.Length) by sample.At into reading
-            select CombineShares(reading);
-        return Math.Min(share, readings.Max() ?? 1);
+            select CombineShares(reading),
+        ];
+        return Math.Clamp(share, readings.Min() ?? 0, readings.Max() ?? 1);
 
         RequestCount Select(Traffic traffic) => kind(Classify(traffic));
     }
