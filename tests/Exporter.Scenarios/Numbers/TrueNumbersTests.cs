@@ -12,7 +12,7 @@ public sealed class TrueNumbersTests
     /// <summary>Seeds with rare combinations of faults.</summary>
     private const string RareSeeds =
         "1798839239,1798839273,1798860784,1798860839,1798875214,1798875265,1798875281,1798883885,"
-        + "1798909950,1798917701,1798920267,1798920270,1799532991,1799533084,5008,6034,6039";
+        + "1798909950,1798917701,1798920267,1798920270,1799532991,1799533084,5008,6034,6039,7304";
 
     /// <summary>Each fault, and the command that ends it.</summary>
     private static readonly (string Begin, string End)[] Faults =

@@ -32,7 +32,7 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         new("cluster_quorum", Poll, state => [("", (state.Raft.Voters.Count() / 2) + 1)]),
         new("cluster_quorum_margin", Raft, state => Truth.GetMargin(state) is { } margin ? [("", margin)] : []),
         new("member_safe_to_restart", Raft, FindSafeMembers),
-        new("raft_peer_lag_entries", Poll, FindLags),
+        new("raft_peer_lag_entries", Poll, FindLags) { Growth = 2 },
         new("space_capacity_bytes", Refresh, state => [("node_type=blobnode", GetCapacity(state))]),
         new("hosts", Probes, CountDeadBlobnodes),
         new("chunks_usable", DiskLists, state => ByIdc(state, disks => disks.Sum(GetUsable))),
@@ -50,6 +50,9 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
         },
         new("disks_by_health", DiskHealth, CountHungDisks),
     ];
+
+    /// <summary>How much the value can rise in a second, so that its peak lies between two true values.</summary>
+    public int Growth { get; private init; }
 
     /// <summary>Turns the series that the exporter shows, by their labels, into the values to compare.</summary>
     public Func<Dictionary<string, double>, IEnumerable<(string Labels, double Value)>> Read { get; private init; } =

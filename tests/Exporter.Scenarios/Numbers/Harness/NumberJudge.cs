@@ -108,7 +108,7 @@ internal sealed partial class NumberJudge(MeasuredRun run)
         }
         Compared.Add(series.Name);
         var values = recent.ConvertAll(second => second.True[shown.Key]);
-        return shown.Value < values.Min() || shown.Value > values.Max()
+        return shown.Value < values.Min() || shown.Value > values.Max() + series.Growth
             ? $"{shown.Key} is {shown.Value}, and was truly {values.Min()} to {values.Max()}"
             : null;
     }
