@@ -60,6 +60,19 @@ public sealed class ShownNumbersTests
         );
     }
 
+    [Fact]
+    public void HealthyServicesThatMissReadingsInTurnDoNotRaiseTheTile()
+    {
+        var misses =
+            from reading in Enumerable.Range(7, 12)
+            let idc = reading % 2 == 0 ? "z0" : "z2"
+            select $"{(10 * reading) - 1} process ACCESS blocked {idc}; {(10 * reading) + 1} process ACCESS none {idc}";
+        using var run = new MeasuredRun($"0 process ACCESS stranded z1; {string.Join("; ", misses)}").PlayUntil(165);
+
+        // The two others serve for 18 s of 20, so 100 of 280 writes fail.
+        Assert.Equal(0.36, new RequestsDocument(run.Exporter.Analysis.Clients.Requests).FailedWriteShare!.Value, 0.02);
+    }
+
     [Theory]
     [InlineData("process ACCESS none z1", 0)]
     [InlineData("failures 100", 1)]

@@ -209,15 +209,13 @@ public sealed class ClientRequests
             return null;
         }
         var longest = current.Max(period => period.Length);
-        List<double?> readings =
-        [
-            .. from access in Measured
-            from sample in access.Window.Samples
-            where access.Window.NewestAt - sample.At <= longest
-            group (Select(sample.Traffic), sample.Length) by sample.At into reading
-            select CombineShares(reading),
-        ];
-        return Math.Clamp(share, readings.Min() ?? 0, readings.Max() ?? 1);
+        var readings = Measured
+            .SelectMany(access => access.Window.Samples.Where(sample => access.Window.NewestAt - sample.At <= longest))
+            .ToLookup(sample => sample.At, sample => (Select(sample.Traffic), sample.Length));
+        // A reading that lacks a service is no limit: its share can be too high or too low.
+        return readings.All(reading => reading.Count() == Measured.Length)
+            ? Math.Clamp(share, readings.Min(CombineShares) ?? 0, readings.Max(CombineShares) ?? 1)
+            : share;
 
         RequestCount Select(Traffic traffic) => kind(Classify(traffic));
     }
