@@ -439,6 +439,19 @@ public sealed class FailingClientsTests
     public void AFaultThatCannotExplainFailingRequestsDoesNotHideThem(string steps, string pages) =>
         Assert.Equal(pages, string.Join(' ', Play(6, steps).GetSentPages(Matrix.Rules).Select(page => page.Alert)));
 
+    [Theory, Trait(Tier.Name, Tier.Sweeps)]
+    [InlineData("")]
+    [InlineData("165+40*31 service ACCESS off; 169+40*31 service ACCESS on")]
+    public void ARestartDoesNotResolveThePageAboutWavesOfFailures(string more)
+    {
+        const string Waves = "209+60*17 host 1 off; 209+60*17 host 6 off; 229+60*17 host 1 on; 229+60*17 host 6 on";
+
+        var pages = Play(26, $"{Waves}; 990 exporters resume; {more}").GetSentPages(Matrix.Rules);
+
+        var page = Assert.Single(pages, page => page.Alert == "SomeClientsFail");
+        Assert.InRange(page.To.GetValueOrDefault(), 1189, 1189 + 240);
+    }
+
     internal static InputSeries Play(int minutes, string steps, string settings = "") =>
         PageRulesTests.Play(
             minutes,

@@ -17,7 +17,7 @@ public sealed class ExploredPagesTests
     /// <summary>Seeds with rare combinations of faults.</summary>
     private const string RareSeeds =
         "1798839305,1798839362,1798839462,1798861258,1798861357,1798875333,1798875685,1798883902,"
-        + "1798884479,1798884505,1799536354";
+        + "1798884479,1798884505,1799536354,1799541862";
 
     /// <summary>Each fault, the commands that end it, and the page that it must raise if it is the only one.</summary>
     private static readonly Fault[] Faults =

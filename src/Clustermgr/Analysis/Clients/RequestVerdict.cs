@@ -40,6 +40,9 @@ public sealed record RequestVerdict
     /// <summary>Whether more than a burst has failed, and the recovery has not been seen since.</summary>
     public bool IsSustained => SustainedSince is not null;
 
+    /// <summary>After a restart, waves of failures need minutes to count as more than a burst again.</summary>
+    internal bool MayBeSustained => IsSustained || (Fails && IsStarting);
+
     internal DateTimeOffset? SustainedSince { get; private init; }
 
     /// <summary>Whether requests succeeded within the last half minute, and none of them counts as failing.</summary>

@@ -89,7 +89,7 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, SidecarPages side
         }
         if (page.Key.IsAboutImpact)
         {
-            return verdicts.Any(verdict => verdict is { IsSustained: true, Recent.All: > 0 });
+            return verdicts.Any(verdict => verdict is { MayBeSustained: true, Recent.All: > 0 });
         }
         // A process is back only when clustermgr counts the hosts again, which can take five minutes.
         var isReturning =
