@@ -130,7 +130,9 @@ internal sealed class ExploredCluster : IDisposable
                 member is { Listening: true, Hung: false },
                 member is { Listening: true, Listed: true, Hung: false, ReadOnly: false, IsolatedAt: null }
                     && member.Faults == MemberFaults.None,
-                (long?)member.Space["space_stat"]?["total_space"] is not 0
+                (long?)member.Space["space_stat"]?["total_space"] is not 0,
+                member.Space["space_stat"]?["disk_stat_infos"]?.AsArray().Sum(idc => (int?)idc?["expired"])
+                    > Simulated.State.Inventory.Disks.Count(disk => !disk.IsLive)
             ))
         );
 

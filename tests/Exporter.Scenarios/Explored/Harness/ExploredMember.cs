@@ -3,4 +3,17 @@ namespace ClustermgrExporter.Scenarios.Explored;
 /// <param name="Answers">Whether the member serves HTTP. A member that starts without a quorum does not.</param>
 /// <param name="Works">Whether the member is fully healthy.</param>
 /// <param name="HasCounted">False while a member that has started empty reports no space.</param>
-internal sealed record ExploredMember(ulong Id, string Name, bool IsStopped, bool Answers, bool Works, bool HasCounted);
+/// <param name="IsStale">Whether the member counts live disks as expired, until its next refresh.</param>
+internal sealed record ExploredMember(
+    ulong Id,
+    string Name,
+    bool IsStopped,
+    bool Answers,
+    bool Works,
+    bool HasCounted,
+    bool IsStale
+)
+{
+    /// <summary>Whether a restart would mend nothing.</summary>
+    public bool IsWell => Works && HasCounted && !IsStale;
+}

@@ -32,7 +32,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
         var now = cluster.Seconds;
         foreach (var member in cluster.Members)
         {
-            _durations.For(now, $"{member.Name} works", member is { Works: true, HasCounted: true });
+            _durations.For(now, $"{member.Name} works", member.IsWell);
             _durations.For(now, $"{member.Name} answers", member.Answers);
         }
         var read = (incidents ?? [])
@@ -133,7 +133,7 @@ internal sealed class Operator(ExploredCluster cluster, Action<string, string> i
 
     private bool Stop(string name, double now)
     {
-        if (_durations.For(now, $"{name} works", Find(name) is { Works: true, HasCounted: true }) > MaxPageLag)
+        if (_durations.For(now, $"{name} works", Find(name)?.IsWell is true) > MaxPageLag)
         {
             impact($"stop {name}", "is advised, and it is well");
         }
