@@ -170,8 +170,7 @@ internal sealed record TrueSeries(string Name, int Lag, Func<SimulationState, IE
 
     private static IEnumerable<KeyValuePair<int, int>> ParseDegraded(Dictionary<string, double> shown) =>
         from one in shown
-        let missing = one.Key.Replace("code_mode=EC6P6,missing=", "", StringComparison.Ordinal)
-        select KeyValuePair.Create(int.Parse(missing, CultureInfo.InvariantCulture), (int)one.Value);
+        select KeyValuePair.Create(int.Parse(one.Key.Split('=')[^1], CultureInfo.InvariantCulture), (int)one.Value);
 
     private static IEnumerable<(string, double)> CountHungDisks(SimulationState state) =>
         [("state=hung", state.Inventory.Disks.Count(disk => disk.Device.Fault == DiskFault.Hung))];

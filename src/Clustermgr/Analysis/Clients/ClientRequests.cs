@@ -198,7 +198,8 @@ public sealed class ClientRequests
                 .Sum(recent => recent.Count.All / Math.Max(1, recent.Length.TotalSeconds));
 
     /// <summary>The share of the requests that currently fails. Each service has its own period, so failures that
-    /// move between them can count twice, or not at all. The readings of all services are the limits.</summary>
+    /// move between them can count twice, or not at all. The share is therefore kept between the best and the worst
+    /// reading of all services together.</summary>
     public double? GetFailedShare(Func<Traffic, RequestCount> kind)
     {
         var current = Measured

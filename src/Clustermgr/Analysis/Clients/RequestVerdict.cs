@@ -40,7 +40,7 @@ public sealed record RequestVerdict
     /// <summary>Whether more than a burst has failed, and the recovery has not been seen since.</summary>
     public bool IsSustained => SustainedSince is not null;
 
-    /// <summary>After a restart, waves of failures need minutes to count as more than a burst again.</summary>
+    /// <summary>Whether the failures may be more than a burst. A new process cannot tell yet.</summary>
     internal bool MayBeSustained => IsSustained || (Fails && IsStarting);
 
     internal DateTimeOffset? SustainedSince { get; private init; }

@@ -14,6 +14,6 @@ internal sealed record ExploredMember(
     bool IsStale
 )
 {
-    /// <summary>Whether a restart would mend nothing.</summary>
+    /// <summary>Whether the member has no fault that a restart would fix.</summary>
     public bool IsWell => Works && HasCounted && !IsStale;
 }
