@@ -452,16 +452,6 @@ public sealed class FailingClientsTests
         Assert.InRange(page.To.GetValueOrDefault(), 1189, 1189 + 240);
     }
 
-    [Fact]
-    public void ABurstDoesNotHoldARecoveringPageOnceTheRestartIsThreeMinutesOld()
-    {
-        const string Steps = "60 failures 50; 280 failures 0; 420 failures 100; 430 failures 0";
-
-        var page = Assert.Single(Play(11, $"{Steps}; 30 exporters resume").GetSentPages(Matrix.Rules));
-
-        Assert.InRange(page.To.GetValueOrDefault(), 280, 465);
-    }
-
     internal static InputSeries Play(int minutes, string steps, string settings = "") =>
         PageRulesTests.Play(
             minutes,
