@@ -452,6 +452,18 @@ public sealed class FailingClientsTests
         Assert.InRange(page.To.GetValueOrDefault(), 1189, 1189 + 240);
     }
 
+    [Fact]
+    public void ShortBurstsKeepAPageOpenOnlyForThreeMinutesAfterARestart()
+    {
+        const int Restart = 285;
+        const string Bursts = "331+60*8 failures 100; 334+60*8 failures 0";
+
+        var played = Play(15, $"60 failures 50; 280 failures 0; {Restart} exporters resume; {Bursts}");
+
+        var page = Assert.Single(played.GetSentPages(Matrix.Rules));
+        Assert.InRange(page.To.GetValueOrDefault(), Restart, Restart + 180 + 15);
+    }
+
     internal static InputSeries Play(int minutes, string steps, string settings = "") =>
         PageRulesTests.Play(
             minutes,
