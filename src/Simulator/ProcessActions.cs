@@ -168,6 +168,18 @@ public static class ProcessActions
                 )
                 : SimulatedAnswer.Error(611, "no such disk");
 
+        /// <summary>Builds the response to GET /shard/stat/diskid/N/vuid/N/bid/N.</summary>
+        internal SimulatedAnswer FindShard(string path)
+        {
+            var parts = path.Split('/');
+            var disk = state.Inventory.Disks.Find(candidate => $"{candidate.Id}" == parts.ElementAtOrDefault(4));
+            return disk is null or { Status: SimulatedDiskStatus.Repaired or SimulatedDiskStatus.Dropped }
+                    ? SimulatedAnswer.Error(611, "disk not found")
+                : int.TryParse(parts[^1], out var shard) && shard >= Inspection.FirstDeleted
+                    ? SimulatedAnswer.Error(651, "bid not found")
+                : SimulatedAnswer.Json(200, "{}");
+        }
+
         internal Blobnode? FindBlobnode(SimulatedService service) =>
             service.Name == BlobnodeService ? state.Inventory.Blobnodes.Find(host => host.Url == service.Host) : null;
     }

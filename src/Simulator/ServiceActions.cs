@@ -106,13 +106,7 @@ public static class ServiceActions
             { Name: ProcessActions.BlobnodeService } => request.Path switch
             {
                 "/stat" => state.ListLoadedDisks(service),
-                var path when path.StartsWith("/shard/stat/", StringComparison.Ordinal) => int.TryParse(
-                    path.Split('/')[^1],
-                    out var shard
-                )
-                && shard >= Inspection.FirstDeleted
-                    ? SimulatedAnswer.Error(651, "bid not found")
-                    : SimulatedAnswer.Json(200, "{}"),
+                var path when path.StartsWith("/shard/stat/", StringComparison.Ordinal) => state.FindShard(path),
                 "/inspect/stat" when state.Options.Has(Difference.InspectionProgress) => state.ListInspections(service),
                 var path
                     when path.StartsWith("/inspect/stat/diskid/", StringComparison.Ordinal)

@@ -33,6 +33,9 @@ internal sealed class Device
 
     public DiskFault Fault { get; private set; }
 
+    /// <summary>The time that an operation takes while the disk has no fault.</summary>
+    public double UsualMilliseconds { get; private set; } = 8;
+
     public Inspection Inspection { get; } = new();
 
     private (double PerSecond, double Milliseconds, int InFlight) Work =>
@@ -42,7 +45,7 @@ internal sealed class Device
             DiskFault.Slow => (3, 300, 1),
             DiskFault.Busy => (100, 150, 2),
             DiskFault.Failing or DiskFault.Idle or DiskFault.Stuck => (0, 0, 0),
-            _ => (10, 8, 0),
+            _ => (10, UsualMilliseconds, 0),
         };
 
     public void SetFault(DiskFault fault, DateTimeOffset now)
@@ -53,6 +56,12 @@ internal sealed class Device
         {
             Inspection.Finish(fault == DiskFault.Corrupt ? 5000 : 0);
         }
+    }
+
+    public void SetLatency(double milliseconds, DateTimeOffset now)
+    {
+        CountTo(now);
+        UsualMilliseconds = milliseconds;
     }
 
     public void Restart(SimulatorOptions options)

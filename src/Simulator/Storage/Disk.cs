@@ -17,7 +17,7 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     public uint NodeId => nodeId;
     public Blobnode Host => host;
     public string Path => path;
-    public long Size => size;
+    public long Size { get; set; } = size;
 
     public SimulatedDiskStatus Status { get; set; } = SimulatedDiskStatus.Normal;
     public bool Readonly { get; set; }
@@ -50,8 +50,8 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     public DateTimeOffset? OmittedAt { get; set; }
 
     public long Used { get; set; }
-    public long Free => size - Used;
-    public long MaxChunks => size / DiskInventory.ChunkSize;
+    public long Free => Size - Used;
+    public long MaxChunks => Size / DiskInventory.ChunkSize;
     public long UsedChunks => Math.Min(MaxChunks, Used / DiskInventory.ChunkSize);
     public long FreeChunks => MaxChunks - UsedChunks;
     public DateTimeOffset CreatedAt { get; init; }
