@@ -1,6 +1,7 @@
 using ClustermgrExporter.Scenarios;
 using ClustermgrExporter.Scenarios.Alerts;
 using ClustermgrExporter.Scenarios.Explored;
+using ClustermgrExporter.Scenarios.Sites;
 
 [assembly: TestCollectionOrderer(typeof(IncidentsFirst))]
 
@@ -9,6 +10,7 @@ namespace ClustermgrExporter.Scenarios;
 /// <summary>Starts the test classes that simulate the most incidents first, because they take the longest.</summary>
 public sealed class IncidentsFirst()
     : SlowestFirst(
+        typeof(SiteTests),
         typeof(HiddenFaultTests),
         typeof(CrashLoopTests),
         typeof(MatrixTests),

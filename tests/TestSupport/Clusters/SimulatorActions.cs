@@ -109,6 +109,16 @@ internal static class SimulatorActions
                 found.Used = (long)(found.Size * share);
             });
 
+        /// <summary>Gives the disk another size, of which the same share is used, and another usual latency.</summary>
+        public void SetDiskModel(uint disk, double tebibytes, double milliseconds) =>
+            cluster.Update(() =>
+            {
+                var found = cluster.State.Inventory.Find(disk);
+                var size = (long)(tebibytes * (1L << 40));
+                (found.Size, found.Used) = (size, (long)((double)found.Used / found.Size * size));
+                found.Device.SetLatency(milliseconds, cluster.State.Now);
+            });
+
         /// <summary>Sends the requests of clients that are due, and returns how many were sent and have failed so
         /// far.</summary>
         public SentRequests SendClientRequests() =>

@@ -68,8 +68,15 @@ internal sealed record AlertIncident(string Name, string Lasts, string[] Tickets
     /// <summary>The interval between volume scans. Zero disables them.</summary>
     public TimeSpan VolumeScan { get; init; }
 
-    /// <summary>Whether the exporters read the counters of the three access services.</summary>
-    public bool Access { get; init; }
+    /// <summary>How many of the three access services the exporters' configuration lists.</summary>
+    public int AccessServices { get; init; }
+
+    /// <summary>False for probe_interval: 0.</summary>
+    public bool Probes { get; init; } = true;
+
+    /// <summary>When the exporters start. Times of events count from the start of the cluster, and times of alerts from
+    /// that of the exporters.</summary>
+    public TimeSpan Start { get; init; }
 
     /// <summary>Whether a canary writes through the access service of z0.</summary>
     public bool Canary { get; init; }

@@ -13,10 +13,7 @@ internal sealed class IncidentRun : IDisposable
     /// <summary>Scrapes come this long after a poll starts, so that the members have responded.</summary>
     public static readonly TimeSpan ScrapeOffset = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>The poll interval for data that does not change during the incident.</summary>
-    private static readonly TimeSpan Resting = TimeSpan.FromMinutes(5);
-
-    private readonly ManualClock _clock = new(StartTime);
+    private readonly ManualClock _clock;
     private readonly List<AnswerEdit> _edits = [];
     private readonly PriorityQueue<Action, (TimeSpan At, int Order)> _acts = new();
 
@@ -24,44 +21,39 @@ internal sealed class IncidentRun : IDisposable
         AlertIncident incident,
         ExporterPlacement watching,
         string name,
-        Func<SimulatorOptions, SimulatorOptions> shape
+        Func<SimulatorOptions, SimulatorOptions> shape,
+        IEnumerable<ExporterConfig> exporters
     )
     {
+        _clock = new(StartTime - incident.Start);
         Cluster = new SimulatedCluster(shape(incident.Shape(new SimulatorOptions { FirstLeader = 1 })), _clock);
-        Watchers =
-        [
-            .. Configs(incident, watching, name)
-                .Select(
-                    (config, i) =>
-                        new SimulatedExporter(
-                            $"{string.Concat(name.Where(char.IsAsciiLetter))}-exporter-{i + 1}:19998",
-                            config,
-                            () =>
-                                new EditedMembers(
-                                    new SidecarHandler(
-                                        Cluster,
-                                        _clock,
-                                        watching == ExporterPlacement.Sidecars ? (ulong)i + 1 : null
-                                    )
-                                    {
-                                        FindReport = FindReport,
-                                    },
-                                    _edits
-                                ),
-                            _clock
-                        )
-                        {
-                            DecidesTickets = incident.DecidesTickets,
-                        }
-                ),
-        ];
+        _acts.Enqueue(StartExporters, (incident.Start, 0));
+        RunTo(TimeSpan.Zero);
         incident.Script(this);
+
+        void StartExporters()
+        {
+            foreach (var (i, config) in exporters.Index())
+            {
+                var instance = $"{string.Concat(name.Where(char.IsAsciiLetter))}-exporter-{i + 1}:19998";
+                Exporters.Add(
+                    new(instance, config, () => Connect(watching, i), _clock)
+                    {
+                        DecidesTickets = incident.DecidesTickets,
+                    }
+                );
+            }
+            Watchers.AddRange(Exporters);
+        }
     }
 
     public SimulatedCluster Cluster { get; }
 
-    /// <summary>The running exporters. Sidecars are in member order.</summary>
-    public List<SimulatedExporter> Watchers { get; }
+    /// <summary>All exporters that have been started. Sidecars are in member order.</summary>
+    public List<SimulatedExporter> Exporters { get; } = [];
+
+    /// <summary>The exporters that Prometheus scrapes now.</summary>
+    public List<SimulatedExporter> Watchers { get; } = [];
 
     /// <summary>Simulates the incident and returns the series that Prometheus would have scraped.</summary>
     /// <param name="whenWorse">Called with the first exporter's registry whenever the number of active conditions
@@ -75,14 +67,19 @@ internal sealed class IncidentRun : IDisposable
         Action<ClusterRegistry>? whenWorse = null
     )
     {
-        using var run = new IncidentRun(incident, watching, name, shape ?? (options => options));
+        using var run = new IncidentRun(
+            incident,
+            watching,
+            name,
+            shape ?? (options => options),
+            IncidentConfigs.Create(incident, watching, name)
+        );
         var interval = TimeSpan.FromSeconds(incident.StepSeconds);
         var input = new InputSeries(interval);
-        var (worst, length) = (-1, incident.Length);
-        run.RunTo(ScrapeOffset);
+        var (worst, length) = (-1, incident.Length - incident.Start);
         for (var at = TimeSpan.Zero; at <= length; at += interval)
         {
-            run.RunTo(at + ScrapeOffset);
+            run.RunTo(incident.Start + at + ScrapeOffset);
             if (run.Watchers is [{ Analysis: { } analysis }, ..])
             {
                 watch?.Invoke(at, analysis);
@@ -107,6 +104,20 @@ internal sealed class IncidentRun : IDisposable
             watcher.Stop();
         }
         return input;
+    }
+
+    /// <summary>Runs a command on the host of the last exporter, with that exporter's configuration. The incident is
+    /// simulated anew without exporters, so the command checks the cluster itself, and disturbs no scrape.</summary>
+    public static CommandResult RunCommand(AlertIncident incident, TimeSpan at, string commandLine)
+    {
+        var (index, config) = IncidentConfigs.Create(incident, incident.Watching, "prod").Index().Last();
+        using var run = new IncidentRun(incident, incident.Watching, "prod", options => options, exporters: []);
+        run.RunTo(at);
+        while (run._acts.TryDequeue(out var act, out var due))
+        {
+            run._clock.Schedule(due.At - at, act);
+        }
+        return new SiteCommands(config, run._clock, () => run.Connect(incident.Watching, index)).Run(commandLine);
     }
 
     /// <summary>Schedules an action at a time given as minutes and seconds, such as "2:00".</summary>
@@ -186,6 +197,15 @@ internal sealed class IncidentRun : IDisposable
         At(to, () => _edits.Remove(edit));
     }
 
+    private EditedMembers Connect(ExporterPlacement watching, int exporter) =>
+        new(
+            new SidecarHandler(Cluster, _clock, watching == ExporterPlacement.Sidecars ? (ulong)exporter + 1 : null)
+            {
+                FindReport = FindReport,
+            },
+            _edits
+        );
+
     private SidecarReport? FindReport(int node) =>
         Watchers.Find(watcher => watcher.Registry.Sidecar?.Cluster.OwnMember?.Name == $"10.0.0.{node}:9998")
             is { } found
@@ -205,73 +225,10 @@ internal sealed class IncidentRun : IDisposable
 
     private void Advance(TimeSpan to)
     {
-        var by = StartTime + to - _clock.GetUtcNow();
+        var by = Cluster.StartedAt + to - _clock.GetUtcNow();
         if (by > TimeSpan.Zero)
         {
             _clock.Advance(by);
         }
-    }
-
-    private static IEnumerable<ExporterConfig> Configs(AlertIncident incident, ExporterPlacement watching, string name)
-    {
-        var poll = TimeSpan.FromSeconds(incident.PollSeconds);
-        MemberConfig[] members =
-        [
-            .. Enumerable
-                .Range(1, incident.Members)
-                .Select(i => $"10.0.0.{i}:9998")
-                .Concat(incident.Duplicate is { } second ? [second] : [])
-                .Select(address => new MemberConfig(address, new Uri($"http://{address}"))),
-        ];
-        var defaults = new ExporterConfig { Clusters = [] };
-        // To save time, use longer intervals for unchanging data, and at least the poll interval for steps of 5 min or
-        // more.
-        TimeSpan Choose(TimeSpan interval, TimeSpan usual, bool rests) =>
-            new[] { usual, incident.StepSeconds >= 300 ? interval : usual, rests ? Resting : usual }.Max();
-        ExporterConfig Config(TimeSpan interval, bool sidecar, params MemberConfig[] members) =>
-            new()
-            {
-                PollInterval = interval,
-                TaskInterval = Choose(interval, defaults.TaskInterval, incident.SwitchesAreStatic),
-                DiskInterval = Choose(interval, defaults.DiskInterval, incident.StorageIsStatic),
-                ServiceInterval = Choose(interval, defaults.ServiceInterval, incident.StorageIsStatic),
-                SchedulerInterval = Choose(interval, defaults.SchedulerInterval, incident.StorageIsStatic),
-                ProbeInterval = Choose(interval, defaults.ProbeInterval, incident.HostsAreStatic),
-                DiskHealthInterval = incident.DisksAreStatic ? Resting : defaults.DiskHealthInterval,
-                VolumeScanInterval = incident.VolumeScan,
-                Paging = incident.Paging,
-                Clusters =
-                [
-                    new ClusterConfig
-                    {
-                        Name = name,
-                        Members = [.. members],
-                        Role = sidecar ? new LoneSidecar() : new CentralExporter(),
-                        Tasks = incident.Tasks,
-                        Access =
-                        [
-                            .. Enumerable
-                                .Range(0, incident.Access ? 3 : 0)
-                                .Select(idc => new Uri($"http://10.4.{idc}.1:9500")),
-                        ],
-                        Canary = incident.Canary ? new() { Access = [new(new("http://10.4.0.1:9500"))] } : null,
-                        Labels = incident.Simulated
-                            ? ImmutableSortedDictionary<string, string>.Empty.Add("simulated", "true")
-                            : ImmutableSortedDictionary<string, string>.Empty,
-                    },
-                ],
-            };
-        return watching switch
-        {
-            ExporterPlacement.Central => [Config(poll, false, members)],
-            ExporterPlacement.Twice => [Config(poll, false, members), Config(poll * 1.4, false, members)],
-            ExporterPlacement.Sidecars => members.Select(member => Config(poll, true, member)),
-            ExporterPlacement.Both =>
-            [
-                Config(poll, false, members),
-                .. members.Select((member, i) => Config(poll, true, member with { Name = $"host-{i + 1}:9998" })),
-            ],
-            _ => throw new ArgumentOutOfRangeException(nameof(watching), watching, null),
-        };
     }
 }

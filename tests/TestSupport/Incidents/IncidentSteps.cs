@@ -7,7 +7,6 @@ internal static class IncidentSteps
 {
     public static void Play(IncidentRun run, string steps)
     {
-        var exporters = run.Watchers.ToArray();
         foreach (var step in steps.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
             var words = step.Split(' ');
@@ -23,23 +22,23 @@ internal static class IncidentSteps
                     .ToArray();
                 if (at is [var from, var to])
                 {
-                    During(run, exporters, from, to, words[1..]);
+                    During(run, from, to, words[1..]);
                 }
                 else
                 {
-                    run.At(at[0], () => Do(run, exporters, words[1..]));
+                    run.At(at[0], () => Do(run, words[1..]));
                 }
             }
         }
     }
 
-    private static void During(IncidentRun run, SimulatedExporter[] exporters, string from, string to, string[] words)
+    private static void During(IncidentRun run, string from, string to, string[] words)
     {
         ulong? member = words is [.., "of", var id] ? Integer(id) : null;
         switch (member is null ? words : words[..^2])
         {
             case ["gone", .. var numbers]:
-                var gone = numbers is [] ? exporters : [.. numbers.Select(number => exporters[Integer(number) - 1])];
+                var gone = numbers is [] ? run.Exporters : numbers.Select(number => FindExporter(run, number));
                 run.At(from, () => run.Watchers.RemoveAll(gone.Contains));
                 run.At(to, () => run.Watchers.AddRange(gone));
                 break;
@@ -133,7 +132,7 @@ internal static class IncidentSteps
         };
     }
 
-    private static void Do(IncidentRun run, SimulatedExporter[] exporters, string[] words)
+    private static void Do(IncidentRun run, string[] words)
     {
         switch (words)
         {
@@ -141,17 +140,17 @@ internal static class IncidentSteps
                 foreach (var lost in hosts)
                 {
                     Execute(run.Cluster, $"kill {lost}");
-                    Do(run, exporters[Integer(lost) - 1], ["leave"]);
+                    Do(run, FindExporter(run, lost), ["leave"]);
                 }
                 break;
             case ["gone"]:
                 run.Watchers.Clear();
                 break;
             case ["exporter", var number, .. var what]:
-                Do(run, exporters[Integer(number) - 1], what);
+                Do(run, FindExporter(run, number), what);
                 break;
             case ["exporters", .. var what]:
-                Array.ForEach(exporters, exporter => Do(run, exporter, what));
+                run.Exporters.ForEach(exporter => Do(run, exporter, what));
                 break;
             default:
                 Do(run.Cluster, words);
@@ -219,6 +218,12 @@ internal static class IncidentSteps
                 break;
             case ["replace", var disk]:
                 cluster.ReplaceDisk((uint)Integer(disk));
+                break;
+            case ["disks", .. var disks, "have", var size, "TiB", "and", "take", var latency, "ms"]:
+                foreach (var disk in disks is [] ? cluster.DiskIds : disks.Select(id => (uint)Integer(id)))
+                {
+                    cluster.SetDiskModel(disk, Number(size), Number(latency));
+                }
                 break;
             case ["unit", var disk]:
                 cluster.PlaceUnit((uint)Integer(disk));
@@ -347,6 +352,9 @@ internal static class IncidentSteps
                 throw new FormatException(string.Join(' ', words));
         }
     }
+
+    private static SimulatedExporter FindExporter(IncidentRun run, string number) =>
+        run.Exporters[(int)Integer(number) - 1];
 
     /// <summary>Sets the used fraction of a range of disks.</summary>
     private static void Use(SimulatedCluster cluster, int disks, string share, int skip = 0)

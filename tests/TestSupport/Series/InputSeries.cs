@@ -40,6 +40,13 @@ internal sealed class InputSeries(TimeSpan interval)
         Scrapes++;
     }
 
+    /// <summary>Returns the value of each series of a metric in the scrape at that time.</summary>
+    public IEnumerable<string> GetValues(string metric, TimeSpan at) =>
+        _runs
+            .Where(series => series.Key.StartsWith($"{metric}{{", StringComparison.Ordinal))
+            .Select(series => series.Value.FindLast(run => run.Start <= at / interval).Value)
+            .OfType<string>();
+
     /// <summary>Returns the size of the longest label value, in bytes.</summary>
     public int GetLongestLabel() =>
         _runs
