@@ -48,7 +48,7 @@ public sealed class ClusterCollector(
     /// <summary>Null if the cluster has no access service to read.</summary>
     public AccessCollector? Access { get; init; }
 
-    internal SteadyClock Clock => clock;
+    public SteadyClock Clock => clock;
 
     public async Task CollectStatAsync(int member, CancellationToken ct)
     {

@@ -17,6 +17,8 @@ public sealed class SteadyClock(TimeProvider time)
 
     public Task DelayAsync(TimeSpan delay, CancellationToken ct) => Task.Delay(delay, time, ct);
 
+    public CancellationTokenSource CreateDeadline(TimeSpan after) => new(after, time);
+
     /// <summary>How far the wall clock has drifted from this clock, through adjustments or system sleep.</summary>
     public TimeSpan WallClockOffset
     {

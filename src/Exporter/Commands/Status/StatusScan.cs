@@ -197,8 +197,8 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
     /// <summary>Returns whether the scan finished. If not, the reason is added to <see cref="Notes"/>.</summary>
     private async Task<bool> ScanVolumesAsync(RemovalImpact impact, CancellationToken ct)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        timeout.CancelAfter(BatchTimeout);
+        using var timeout = collector.Clock.CreateDeadline(BatchTimeout);
+        using var caller = ct.Register(timeout.Cancel);
         var scanner = collector.Volumes.CreateScanner(units: !removal.IsEmpty, ScanShare.Interactive);
         scanner.MaxRejections = collector.State.Snapshot.Members.Length;
         try
