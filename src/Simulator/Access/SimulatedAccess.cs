@@ -82,6 +82,9 @@ internal sealed class SimulatedAccess(SimulationState state)
 
     public double ErraticShare { get; set; } = 1 / 3.0;
 
+    /// <summary>The value of code_mode_put_quorums for the cluster's code mode; null if that key is not set.</summary>
+    public int? PutQuorum { get; set; }
+
     public ClientTraffic Traffic => field ??= new(state);
 
     public int BlobCount => _blobs.Values.Count(blob => blob.Data is not null);
@@ -167,7 +170,10 @@ internal sealed class SimulatedAccess(SimulationState state)
         // Prefer a writable volume: real proxies quickly stop using a volume that cannot be written.
         var volume = isElsewhere
             ? null
-            : volumes.Skip(first).Concat(volumes.Take(first)).FirstOrDefault(candidate => candidate.IsWritable)
+            : volumes
+                .Skip(first)
+                .Concat(volumes.Take(first))
+                .FirstOrDefault(candidate => candidate.IsWritable(PutQuorum))
                 ?? volumes.ElementAtOrDefault(first);
         var location = new JsonObject
         {
@@ -218,7 +224,7 @@ internal sealed class SimulatedAccess(SimulationState state)
             isCutOff || !HasSpace() ? 1
             : isKafkaHung && state.Options.Has(Difference.HungKafkaFailsWrites) ? 0.8
             : Traits.HasFlag(AccessTraits.Erratic) ? ErraticShare
-            : GetShare(volume => !volume.IsWritable);
+            : GetShare(volume => !volume.IsWritable(PutQuorum));
         var reads = isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20));
         var (written, all) = Traffic.Send(service.Host, writes, reads, isServed);
         Traffic.Time(service.Host, all, GetSlowShare());
@@ -275,14 +281,14 @@ internal sealed class SimulatedAccess(SimulationState state)
     }
 
     /// <summary>Stores the blob's data. Returns an error response, or null on success.</summary>
-    private static SimulatedAnswer? Store(StoredBlob blob, SimulatedRequest request)
+    private SimulatedAnswer? Store(StoredBlob blob, SimulatedRequest request)
     {
         if (request.Text("size") != request.Body.Length.ToString(CultureInfo.InvariantCulture))
         {
             return SimulatedAnswer.Error(466, "access read request body");
         }
         blob.Data = request.Body.ToArray();
-        return blob.Volume is { IsWritable: false } volume
+        return blob.Volume is { } volume && !volume.IsWritable(PutQuorum)
             ? CreateServerError($"quorum write failed (8 < 11) of blob(cid:1 vid:{volume.Id} bid:{blob.Id})")
             : null;
     }
@@ -338,7 +344,13 @@ internal sealed class SimulatedAccess(SimulationState state)
         return SimulatedAnswer.Json(
             new JsonObject
             {
-                ["config"] = new JsonObject { ["cluster_config"] = new JsonObject { ["secret"] = "do-not-read" } },
+                ["config"] = new JsonObject
+                {
+                    ["cluster_config"] = new JsonObject { ["secret"] = "do-not-read" },
+                    ["code_mode_put_quorums"] = PutQuorum is null
+                        ? null
+                        : new JsonObject { [$"{state.Options.CodeMode}"] = PutQuorum },
+                },
                 ["clusters"] = new JsonArray([.. clusters]),
                 ["services"] = new JsonObject
                 {

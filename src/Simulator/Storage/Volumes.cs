@@ -34,15 +34,14 @@ internal sealed record Volume(uint Id, VolumeStatus Status, long Used, Disk[] Un
     public bool IsAllocatable(Func<Disk, bool> expired) =>
         Status == VolumeStatus.Idle && GetHealthScore(expired) >= 0 && Used < Size;
 
-    /// <summary>Whether a client write reaches enough units: at most one unit, or exactly one whole IDC, may be
-    /// unavailable.</summary>
-    public bool IsWritable
+    /// <summary>Whether a client write reaches enough units: its put quorum, or all but exactly one whole
+    /// IDC.</summary>
+    /// <param name="putQuorum">Null for the default, which spares one unit.</param>
+    public bool IsWritable(int? putQuorum)
     {
-        get
-        {
-            var lost = Units.Where(disk => !disk.IsLive).ToList();
-            return lost.Count <= 1 || lost.SequenceEqual(Units.Where(disk => disk.Host.Idc == lost[0].Host.Idc));
-        }
+        var lost = Units.Where(disk => !disk.IsLive).ToList();
+        return lost.Count <= (Units.Length - putQuorum ?? 1)
+            || lost.SequenceEqual(Units.Where(disk => disk.Host.Idc == lost[0].Host.Idc));
     }
 
     /// <summary>Whether a blob can be read. A small blob fills only some data units, and needs that many live units

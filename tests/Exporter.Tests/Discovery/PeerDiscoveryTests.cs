@@ -269,7 +269,7 @@ public sealed class PeerDiscoveryTests : IAsyncDisposable
         var registry = await StartAsync(2);
         await RunUntilAsync(registry, analysis => analysis.Raft.QuorumMargin == 1);
 
-        var cluster = JsonNode.Parse(ApiAnswers.AskCluster(registry, "/api/v1/clusters/prod"))!["cluster"]!;
+        var cluster = JsonNode.Parse(ApiAnswers.Ask(registry, new(), "/api/v1/clusters/prod"))!["cluster"]!;
 
         Assert.Equal(
             ("cm-2:9998", "cm-2:9998"),

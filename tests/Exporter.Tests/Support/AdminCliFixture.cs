@@ -169,20 +169,6 @@ internal sealed class AdminCliFixture : IDisposable
         Cluster.Dispose();
     }
 
-    /// <summary>Serves the exporter's API synchronously, on the test's thread.</summary>
-    private sealed class ExporterApi(ExploredExporter exporter) : HttpMessageHandler
-    {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct) =>
-            Task.FromResult(
-                new HttpResponseMessage
-                {
-                    Content = new StringContent(
-                        ApiAnswers.AskCluster(exporter.Registry, request.RequestUri!.PathAndQuery)
-                    ),
-                }
-            );
-    }
-
     private sealed class Tee(StringWriter first, StringWriter second)
         : StringWriter(System.Globalization.CultureInfo.InvariantCulture)
     {

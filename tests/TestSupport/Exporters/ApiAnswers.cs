@@ -30,12 +30,16 @@ internal sealed record ApiAnswers(ClusterStatus Page, ImmutableDictionary<string
         );
     }
 
-    public static string AskCluster(ClusterRegistry registry, string path) =>
-        GetBody(
-            new ApiEndpoints(registry, "/metrics", new()).ClusterAsync,
+    /// <param name="path">That of the alerts, or of a cluster.</param>
+    public static string Ask(ClusterRegistry registry, AlertingTelemetry alerting, string path)
+    {
+        var api = new ApiEndpoints(registry, "/metrics", alerting);
+        return GetBody(
+            path == ApiEndpoints.Alerts ? api.AlertsAsync : api.ClusterAsync,
             new Uri(new("http://exporter"), path).Query,
             path
         );
+    }
 
     private static string GetBody(
         RequestDelegate endpoint,

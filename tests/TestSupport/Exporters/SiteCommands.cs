@@ -8,16 +8,22 @@ internal sealed record CommandResult(int Exit, string Output, string Error);
 /// <param name="connect">Creates a connection to the site's cluster.</param>
 internal sealed class SiteCommands(ExporterConfig config, ManualClock clock, Func<HttpMessageHandler> connect)
 {
+    /// <summary>The exporter on the same host as the commands; null if there is none.</summary>
+    public ExploredExporter? Exporter { get; init; }
+
     public CommandResult Run(string commandLine)
     {
         using var folder = new TempFolder();
         var file = folder.Write("exporter.yaml", FormatConfig());
         using StringWriter output = new(),
             error = new();
+        var time = new CommandTime(clock);
         var session = CommandOutput.CreateSession(output, error) with
         {
-            Time = clock,
+            Time = time,
             CreateReadTransport = _ => connect(),
+            LocalExporter = Exporter is null ? null : new(ExporterAddress.DefaultUrl),
+            CreateExporterTransport = () => new ExporterApi(Exporter!),
         };
         var parse = CommandLine.Parse(
             CommandLine.Create(() => session),
@@ -28,7 +34,7 @@ internal sealed class SiteCommands(ExporterConfig config, ManualClock clock, Fun
             new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null },
             TestContext.Current.CancellationToken
         );
-        return new(clock.RunToEnd(running, atOnce: TimeSpan.FromMinutes(3)), output.ToString(), error.ToString());
+        return new(time.RunToEnd(running), output.ToString(), error.ToString());
     }
 
     /// <summary>Writes the settings in which simulated sites differ.</summary>

@@ -255,6 +255,9 @@ internal static class IncidentSteps
                     SimulatorCommands.Execute(cluster, $"transfer {(leader == 1 ? 2 : 1)}");
                 }
                 break;
+            case ["put", "quorum", var units]:
+                cluster.State.Access.PutQuorum = (int)Integer(units);
+                break;
             case ["noise", var percent]:
                 cluster.State.Access.Traffic.BackgroundShare = Number(percent) / 100;
                 break;
