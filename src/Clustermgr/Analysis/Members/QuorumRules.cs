@@ -138,10 +138,28 @@ public static class QuorumRules
         {
             return false;
         }
-        var rest = peers.Where(peer => peer.IsVoter && peer.Row.Id != nodeId).ToList();
+        return KeepsQuorum(
+            snapshot,
+            peers,
+            peer => peer.Row.Id == nodeId,
+            trustsLeader: snapshot.Settings.Role is LoneSidecar
+        );
+    }
+
+    /// <summary>Whether a majority of healthy voters remains when some peers stop. Null if that depends on a voter that
+    /// has not responded.</summary>
+    /// <param name="trustsLeader">True to count a voter that is not polled, if the leader reports it as active.</param>
+    internal static bool? KeepsQuorum(
+        ClusterSnapshot snapshot,
+        ImmutableArray<PeerView> peers,
+        Func<PeerView, bool> stops,
+        bool trustsLeader
+    )
+    {
+        var rest = peers.Where(peer => peer.IsVoter && !stops(peer)).ToList();
         var majority = Leadership.MajorityOf(peers.Count(peer => peer.IsVoter));
         var (sure, possible) = CountHealthy(snapshot, rest);
-        if (snapshot.Settings.Role is not LoneSidecar)
+        if (!trustsLeader)
         {
             // The leader reports a crashed voter as active for 25 s, so count only voters that respond themselves.
             var answering = rest.Count(peer => peer is { IsHealthy: true, Member: not null });

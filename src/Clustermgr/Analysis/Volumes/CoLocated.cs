@@ -1,5 +1,9 @@
 namespace Clustermgr.Analysis.Volumes;
 
-/// <summary>A member, proxy or scheduler that runs on a machine whose removal is simulated.</summary>
-/// <param name="Cost">The impact of losing the process; null if other processes take over.</param>
-public sealed record CoLocated(string Description, string? Cost);
+/// <summary>A member, proxy or scheduler that a simulated removal stops.</summary>
+/// <param name="Cost">The impact of losing the process; null if there is none, or if it is unknown.</param>
+public sealed record CoLocated(string Description, string? Cost)
+{
+    /// <summary>Why the impact is unknown; null if it is known.</summary>
+    public string? Doubt { get; init; }
+}

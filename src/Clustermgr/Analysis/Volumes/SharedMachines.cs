@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Hosts;
+using Clustermgr.Analysis.Members;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 
@@ -16,14 +17,9 @@ internal static class SharedMachines
             .Where(host => !removed.Contains(host.Name) && host.Liveness != Liveness.Retired);
         var machines = removed.Select(GetMachine).Except(kept.Select(host => GetMachine(host.Name))).ToHashSet();
 
-        var members = analysis.Raft.Members.RemoveAll(member => !IsRemoved(member.Record.Address));
-        var voters = analysis.Raft.Peers.Where(peer => peer is { IsVoter: true, IsHealthy: not false });
-        var left = voters.Count(peer =>
-            !IsRemoved(peer.Row.Host) && !members.Any(member => member.Record == peer.Member)
-        );
-        foreach (var member in members)
+        foreach (var member in FindMembers(analysis.Raft, IsRemoved))
         {
-            yield return new($"member {member.Name}", left < analysis.Raft.Quorum ? "the quorum would be lost" : null);
+            yield return member;
         }
 
         foreach (var host in analysis.Hosts.All.Where(host => !host.IsBlobnode && IsRemoved(host.Name)))
@@ -44,6 +40,30 @@ internal static class SharedMachines
         }
 
         bool IsRemoved(string address) => machines.Contains(GetMachine(address));
+    }
+
+    /// <summary>Finds the removed members, also those that only the leader lists.</summary>
+    private static IEnumerable<CoLocated> FindMembers(MemberAnalysis raft, Func<string, bool> isRemoved)
+    {
+        var polled = raft.Snapshot.Members.RemoveAll(member => !isRemoved(member.Address));
+        var keepsQuorum = raft.Peers.IsEmpty
+            ? null
+            : QuorumRules.KeepsQuorum(raft.Snapshot, raft.Peers, Stops, trustsLeader: false);
+        var others =
+            from peer in raft.Peers
+            where
+                Stops(peer)
+                && !polled.Any(member =>
+                    member == peer.Member || MemberIdentity.IsSameHost(member.Address, peer.Row.Host)
+                )
+            select peer.Member?.Name ?? peer.Row.Host;
+        return from name in polled.Select(member => member.Name).Concat(others)
+            select new CoLocated($"member {name}", keepsQuorum is false ? "the quorum would be lost" : null)
+            {
+                Doubt = keepsQuorum is null ? "the quorum may be lost: not enough other voters answer" : null,
+            };
+
+        bool Stops(PeerView peer) => isRemoved(peer.Row.Host) || polled.Any(member => member == peer.Member);
     }
 
     private static string GetMachine(string address) =>

@@ -193,7 +193,8 @@ internal sealed class ClusterCheck(
         return report with
         {
             Status = new(analysis),
-            Notes = [.. report.Notes, .. scan.Remarks, .. scan.Notes],
+            // The first note is the reason of the answer "unknown".
+            Notes = [.. scan.Notes, .. report.Notes, .. scan.Remarks],
             Impact = scan.Impact,
             IsImpactUnknown = scan.IsInconclusive,
         };

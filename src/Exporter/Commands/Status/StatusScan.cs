@@ -64,11 +64,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             return;
         }
         Impact = impact;
-        Remarks.AddRange(
-            impact.CoLocated.Select(process =>
-                $"{process.Description} runs there too: {process.Cost ?? "others would take over"}"
-            )
-        );
+        DescribeProcesses(impact);
         foreach (var (idc, hosts) in lacking)
         {
             impact.StopWrites(Scan!);
@@ -118,6 +114,16 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
     /// <param name="total">The volume count before the scan. New volumes can make the scanned count exceed it.</param>
     public static string DescribeProgress(long seen, long? total) =>
         $"{seen}{(total is { } all ? $" of {Math.Max(all, seen)}" : "")} volumes scanned";
+
+    private void DescribeProcesses(RemovalImpact impact)
+    {
+        Notes.AddRange(impact.CoLocated.Select(process => process.Doubt).OfType<string>().Distinct());
+        Remarks.AddRange(
+            from process in impact.CoLocated
+            select $"{process.Description} runs there too"
+                + (process.Doubt is null ? $": {process.Cost ?? "others would take over"}" : "")
+        );
+    }
 
     /// <summary>Resolves the hosts, racks and IDCs of the removal to blobnodes and disk ids.</summary>
     private (RemovalImpact Impact, HashSet<ulong> Disks) CreateImpact(ClusterAnalysis analysis)

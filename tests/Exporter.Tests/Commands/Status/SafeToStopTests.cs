@@ -1,0 +1,53 @@
+namespace ClustermgrExporter.Tests.Commands.Status;
+
+/// <summary>Scripts stop a host when status --without-… exits with 0. ExploredMaintenanceTests does so at random
+/// sites.</summary>
+public sealed class SafeToStopTests
+{
+    private const string WithAccess = "--clustermgr.access=http://10.4.0.1:9500";
+
+    private static readonly SimulatorOptions Site = new()
+    {
+        Version = ServerVersion.V36,
+        FirstLeader = 1,
+        SchedulersRun = true,
+        Timings = new() { ServiceExpiry = TimeSpan.FromSeconds(60) },
+    };
+
+    [Theory]
+    [InlineData(3, "", "10.0.0.1", "safe$")]
+    [InlineData(3, "", "10.0.0.2", "safe$")]
+    [InlineData(3, "", "10.0.0.2 --without-host=10.0.0.3", "unsafe: the quorum would be lost")]
+    [InlineData(3, "kill 3", "10.0.0.2", "unknown: the quorum may be lost")]
+    [InlineData(3, "hang 3", "10.0.0.1", "un(safe|known): the quorum")]
+    [InlineData(5, "", "10.0.0.2 --without-host=10.0.0.3", "safe$")]
+    [InlineData(5, "kill 5", "10.0.0.2", "safe$")]
+    [InlineData(5, "kill 4 5", "10.0.0.2", "unknown: the quorum may be lost")]
+    public void OnlyVotersThatAnswerCountForTheQuorum(int members, string fault, string machines, string answer)
+    {
+        using var cli = new AdminCliFixture(Site with { Members = members });
+        var urls = cli.Cluster.Members.Select(member => $"--clustermgr.url=http://{member.HttpHost}");
+        cli.Break(fault);
+
+        AssertAnswer(answer, cli, $"--without-host={machines} {string.Join(' ', urls)}");
+    }
+
+    [Theory, InlineData("", "safe$"), InlineData("kill 3", "unknown: the quorum may be lost")]
+    public void ACommandThatFindsTheOtherMembersItselfDoesNotTrustTheLeader(string fault, string answer)
+    {
+        using var cli = new AdminCliFixture(Site) { LocalMember = 2 };
+        cli.Break(fault);
+
+        AssertAnswer(answer, cli, "--without-host=10.0.0.2");
+    }
+
+    /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
+    private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
+    {
+        var (exit, output, _) = cli.Run($"status {flags}");
+
+        var first = output.Split('\n')[0].Split(": ", 2)[^1];
+        Assert.True(Regex.IsMatch(first, $"^{answer}"), cli.Screen);
+        Assert.Equal(((string[])["safe", "unsafe", "unknown"]).IndexOf(first.Split(' ', ':')[0]), exit);
+    }
+}
