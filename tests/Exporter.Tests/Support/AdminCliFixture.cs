@@ -84,6 +84,7 @@ internal sealed class AdminCliFixture : IDisposable
         using StringWriter screen = new(),
             output = new(),
             error = new();
+        var time = new CommandTime(Clock);
         var session = new AdminSession(
             new Tee(output, screen) { LostFrom = OutputLostFrom },
             new Tee(error, screen),
@@ -99,7 +100,7 @@ internal sealed class AdminCliFixture : IDisposable
             _environment
         )
         {
-            Time = Clock,
+            Time = time,
             MachineName = "vm",
             LocalExporter = Exporter is null ? null : new(ExporterAddress.DefaultUrl),
             CreateExporterTransport = () => new ExporterApi(Exporter!),
@@ -122,7 +123,7 @@ internal sealed class AdminCliFixture : IDisposable
             },
             TestContext.Current.CancellationToken
         );
-        var exit = Clock.RunToEnd(running, atOnce: TimeSpan.FromMinutes(3));
+        var exit = time.RunToEnd(running);
         Screen = screen.ToString();
         return (exit, output.ToString(), error.ToString());
     }

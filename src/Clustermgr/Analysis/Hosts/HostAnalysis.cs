@@ -87,6 +87,13 @@ public sealed record HostAnalysis(MemberAnalysis Raft, HostStates Hosts)
         Hosts.Unhealthy.Any(host => host.IsBlobnode && host.Liveness is Liveness.Starting or { IsUnavailable: true })
         || HasBlobnodeReturned(AvoidedFor);
 
+    /// <summary>Counts the blobnodes that pass for running only by their heartbeats: no probe has reached
+    /// them.</summary>
+    public int CountUnreachedBlobnodes() =>
+        Hosts
+            .Get(ServiceRecord.Blobnode)
+            .Count(host => host is { Liveness: Liveness.Healthy or Liveness.Foreign, Probes.HasAnswered: false });
+
     /// <summary>The blobnodes that do not answer, while it is still open whether they are down.</summary>
     public List<HostState> FindSilentBlobnodes() =>
         FindUnprovenBlobnodes() is var silent && silent.TrueForAll(host => host.Liveness.IsUnavailable) ? [] : silent;

@@ -6,4 +6,7 @@ public sealed record CoLocated(string Description, string? Cost)
 {
     /// <summary>Why the impact is unknown; null if it is known.</summary>
     public string? Doubt { get; init; }
+
+    /// <summary>Whether the proxies that would take over are known only by their heartbeats.</summary>
+    public bool TrustsHeartbeats { get; init; }
 }

@@ -17,27 +17,12 @@ internal static class SharedMachines
             .Where(host => !removed.Contains(host.Name) && host.Liveness != Liveness.Retired);
         var machines = removed.Select(GetMachine).Except(kept.Select(host => GetMachine(host.Name))).ToHashSet();
 
-        foreach (var member in FindMembers(analysis.Raft, IsRemoved))
-        {
-            yield return member;
-        }
-
-        foreach (var host in analysis.Hosts.All.Where(host => !host.IsBlobnode && IsRemoved(host.Name)))
-        {
-            var hasSpare = analysis
-                .Hosts.Get(host.Service)
-                .Any(other => other.Idc == host.Idc && !other.Liveness.IsUnavailable && !IsRemoved(other.Name));
-            yield return new(
-                $"{host.Service} {host.Name}",
-                host.Service switch
-                {
-                    ServiceRecord.Proxy when !hasSpare => $"clients in {host.Idc} could neither write nor read",
-                    ServiceRecord.Scheduler when analysis.FindLeadingSchedulers().Contains(host) =>
-                        "repairs would stop",
-                    _ => null,
-                }
+        return FindMembers(analysis.Raft, IsRemoved)
+            .Concat(
+                from host in analysis.Hosts.All
+                where !host.IsBlobnode && IsRemoved(host.Name)
+                select DescribeService(analysis, host, IsRemoved)
             );
-        }
 
         bool IsRemoved(string address) => machines.Contains(GetMachine(address));
     }
@@ -64,6 +49,31 @@ internal static class SharedMachines
             };
 
         bool Stops(PeerView peer) => isRemoved(peer.Row.Host) || polled.Any(member => member == peer.Member);
+    }
+
+    private static CoLocated DescribeService(HostAnalysis analysis, HostState host, Func<string, bool> isRemoved)
+    {
+        var process = new CoLocated($"{host.Service} {host.Name}", null);
+        var spares = analysis
+            .Hosts.Get(host.Service)
+            .Where(other => other.Idc == host.Idc && !other.Liveness.IsUnavailable && !isRemoved(other.Name))
+            .ToList();
+        return host.Service switch
+        {
+            ServiceRecord.Proxy when spares.Count == 0 => process with
+            {
+                Cost = $"clients in {host.Idc} could neither write nor read",
+            },
+            ServiceRecord.Proxy => process with
+            {
+                TrustsHeartbeats = !spares.Exists(spare => spare.Probes.HasAnswered),
+            },
+            ServiceRecord.Scheduler when analysis.FindLeadingSchedulers().Contains(host) => process with
+            {
+                Cost = "repairs would stop",
+            },
+            _ => process,
+        };
     }
 
     private static string GetMachine(string address) =>

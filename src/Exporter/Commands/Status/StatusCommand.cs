@@ -125,11 +125,14 @@ internal static class StatusCommand
             Progress = text => session.Error.WriteLine(text),
         };
         return ShowAsync(
-            isFirst => FetchAsync(config, options, session, (targets, stop) => PollAsync(targets, isFirst, stop), ct),
+            isFirst => HeartbeatWait.CheckAsync(() => CheckAsync(isFirst), options.Exit, session, ct),
             options,
             session,
             ct
         );
+
+        Task<IClusterReport[]> CheckAsync(bool isFirst) =>
+            FetchAsync(config, options, session, (targets, stop) => PollAsync(targets, isFirst, stop), ct);
 
         Task<IReadOnlyDictionary<string, StatusReport>> PollAsync(
             ImmutableArray<ClusterConfig> targets,

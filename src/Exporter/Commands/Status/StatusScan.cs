@@ -88,7 +88,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         {
             Notes.Add($"{Pluralizer.Count(unprobed, "blobnode")} could not be probed in time; raise the timeout");
         }
-        else if (CountUnreached(before.Services) is > 0 and var unreached)
+        else if (before.Services.CountUnreachedBlobnodes() is > 0 and var unreached)
         {
             Remarks.Add(
                 $"this trusts the heartbeats of {Pluralizer.Count(unreached, "blobnode")} that no probe has reached"
@@ -194,11 +194,6 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             && services.IsVerified(host)
             && MemberUrl.ParseAddress(host.Url).Result is not null
         );
-
-    private static int CountUnreached(HostAnalysis services) =>
-        services
-            .Hosts.Get(ServiceRecord.Blobnode)
-            .Count(host => host is { Liveness: Liveness.Healthy, Probes.HasAnswered: false });
 
     /// <summary>Returns whether the scan finished. If not, the reason is added to <see cref="Notes"/>.</summary>
     private async Task<bool> ScanVolumesAsync(RemovalImpact impact, CancellationToken ct)

@@ -41,6 +41,39 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, "--without-host=10.0.0.2");
     }
 
+    [Theory]
+    [InlineData("", "safe$", 0)]
+    [InlineData("host 1 off", "unsafe: .*would accept no writes", 0)]
+    [InlineData("firewall drop", "safe$", 65)]
+    [InlineData("firewall drop; disk 1 broken", "unsafe", 0)]
+    [InlineData("firewall reject; host 1 off", "unsafe: .*would accept no writes", 65)]
+    [InlineData("host z1 off", "unsafe: .*would lack half of their parity", 65)]
+    public void SafeWaitsForTheHeartbeatsOfBlobnodesThatNoProbeReaches(string fault, string answer, int waits)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Break(fault);
+
+        AssertAnswer(answer, cli, "--without-host=10.1.0.2");
+
+        Assert.InRange(cli.Cluster.Age.TotalSeconds, waits, waits + 10);
+        Assert.Equal(
+            waits > 0,
+            Regex.IsMatch(cli.Screen, @"^waiting \d+ s to check again: no probe has reached \d+ blobnodes")
+        );
+    }
+
+    [Theory, InlineData(true, "safe$"), InlineData(false, "unsafe: clients in z0 could neither write nor read")]
+    public void SafeWaitsForTheHeartbeatOfTheProxyThatWouldTakeOver(bool runs, string answer)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Cluster.State.Services.Add(
+            new("PROXY", "http://10.3.0.2:9600", "z0", runs) { OfflineSince = runs ? null : cli.Clock.GetUtcNow() }
+        );
+        cli.Break("firewall reject");
+
+        AssertAnswer(answer, cli, "--without-host=10.3.0.1");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
