@@ -50,15 +50,17 @@ public sealed class VolumeTests
             .Healthy()
             .Fold(DiskState.Broken, new DiskList(Cluster.Start, [Disk(1, "10.1.0.1", 0)], false));
         var impact = new RemovalImpact(new ClusterAnalysis(snapshot).Volumes, ["10.1.0.1:8889"], []);
+        (ulong, string)[] others = [(20, "http://10.1.0.3:8889"), (21, "http://10.1.0.4:8889")];
         impact.Add(
             Page(
                 // Volume 1 has two units on the host. The unit on the broken disk is already missing.
                 Row(1, 11, 1, (1, "http://10.1.0.1:8889"), (2, "http://10.1.0.1:8889/"), (9, "http://10.1.0.2:8889")),
                 Row(2, 11, 0, (9, "http://10.1.0.2:8889")),
-                Row(4, 11, 2, (2, "http://10.1.0.1:8889")),
-                Row(3, 11, 3, (2, "http://10.1.0.1:8889"))
+                Row(4, 11, 2, [(2, "http://10.1.0.1:8889"), .. others]),
+                Row(3, 11, 3, [(2, "http://10.1.0.1:8889"), .. others])
             )
         );
+        impact.Finish();
         Assert.Equal([new CodeModeImpact("EC3P3", 3, NothingLeft: 1, DataLost: 1, WritesStop: 1)], impact.Modes);
         Assert.True(impact.IsHarmful);
         Assert.Equal([(3UL, 4), (4UL, 3)], impact.Worst.Select(volume => (volume.Id, volume.Damage.Missing)));

@@ -19,6 +19,12 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     private readonly HashSet<ulong> _seenDisks = [];
     private readonly Dictionary<int, CodeModeImpact> _modes = [];
 
+    /// <summary>The disks that hold a unit of a volume with a perfect health score.</summary>
+    private readonly HashSet<ulong> _liveDisks = [];
+
+    /// <summary>The affected volumes with a lower score, which wait until all live disks are known.</summary>
+    private readonly List<VolumeRow> _lowered = [];
+
     private long _halfLost;
 
     /// <summary>The effects by code mode. For an unknown code mode, only the affected volumes are counted.</summary>
@@ -59,7 +65,27 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     {
         foreach (var volume in batch.Volumes)
         {
-            Add(volume);
+            if (volume.Missing == 0)
+            {
+                _liveDisks.UnionWith(volume.Units.Select(unit => unit.DiskId));
+                Add(volume);
+            }
+            else if (volume.Units.Any(IsRemoved))
+            {
+                _lowered.Add(volume);
+            }
+        }
+    }
+
+    /// <summary>Ends the calculation, after the last batch. A disk that has expired lowers the score of all its
+    /// volumes, and a compaction only that of one. So a score cannot count more units than lie on disks that are not
+    /// known to be live.</summary>
+    public void Finish()
+    {
+        foreach (var volume in _lowered)
+        {
+            var live = volume.Units.Count(unit => _liveDisks.Contains(unit.DiskId));
+            Add(volume with { Missing = Math.Min(volume.Missing, volume.Units.Length - live) });
         }
     }
 

@@ -63,6 +63,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         {
             return;
         }
+        impact.Finish();
         Impact = impact;
         DescribeProcesses(impact);
         foreach (var (idc, hosts) in lacking)

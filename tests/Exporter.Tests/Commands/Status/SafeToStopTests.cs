@@ -74,6 +74,16 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, "--without-host=10.3.0.1");
     }
 
+    [Theory, InlineData("", "safe$"), InlineData("mount 16 off", "unsafe: .*would accept no writes")]
+    public void WithoutProbesAnExpiredDiskCountsAsLostAndACompactedUnitDoesNot(string fault, string answer)
+    {
+        using var cli = new AdminCliFixture(Site with { RefreshInterval = TimeSpan.FromDays(1) });
+        cli.Break($"busy on; firewall reject; {fault}");
+        cli.Pass(90);
+
+        AssertAnswer(answer, cli, "--without-host=10.1.0.2");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
