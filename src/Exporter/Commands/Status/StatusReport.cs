@@ -146,7 +146,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             (Answer ?? new ExitRule(Severity.Ticket).Answer(this)) is { } answer
                 ? new($"{answer}", answer.Safety == Safety.Safe ? TextStyle.Healthy : TextStyle.Page)
                 : new(
-                    Verdict.Text,
+                    Verdict.Text + DescribeUnreached(),
                     Kind == VerdictKind.Healthy && Gap is not null
                         ? TextStyle.Ticket
                         : StatusDocument.GetStyle(Kind, Counts.Pages > 0)
@@ -156,6 +156,12 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             Impact,
             watched && !HasHistory // otherwise the exporter's alerts carry the start times
         );
+
+    private string DescribeUnreached() =>
+        Analysis.Services.CountUnreachedBlobnodes() is > 0 and var count
+            ? $" ({Pluralizer.Count(count, "blobnode")} known only by "
+                + (count == 1 ? "its heartbeat)" : "their heartbeats)")
+            : "";
 
     /// <summary>Leaves out the firing times of pending alerts, which a single poll cannot predict.</summary>
     public JsonObject CreateDetail()

@@ -84,6 +84,20 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, "--without-host=10.1.0.2");
     }
 
+    [Theory]
+    [InlineData("", "prod-z0: healthy")]
+    [InlineData("process BLOBNODE blocked", "prod-z0: healthy (120 blobnodes known only by their heartbeats)")]
+    public void PlainStatusSaysAtOnceHowManyBlobnodesNoProbeHasReached(string fault, string line)
+    {
+        using var cli = new AdminCliFixture(Site with { BlobnodesPerIdc = 40, DisksPerBlobnode = 1 });
+        cli.Break(fault);
+
+        var (exit, output, _) = cli.Run("status");
+
+        Assert.Equal((ExitCodes.Done, line), (exit, output.Split('\n')[0]));
+        Assert.InRange(cli.Cluster.Age.TotalSeconds, 0, 10);
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
