@@ -26,12 +26,16 @@ public sealed class AffectedVolumes
     private readonly CodeModePolicies _modes;
     private readonly IReadOnlySet<ulong> _leaving;
 
+    /// <summary>All code modes, each with the highest put quorum that an access service uses.</summary>
+    private readonly ImmutableArray<CodeMode> _strictest;
+
     /// <summary>Maps each disk that is being removed, corrupt or not writable to its host.</summary>
     private readonly Dictionary<ulong, string> _hosts;
 
     private AffectedVolumes(DiskAnalysis analysis, HostChunks normal, IReadOnlySet<ulong> leaving)
     {
         (_map, _modes, _leaving) = (analysis.DiskMap, analysis.Snapshot.CodeModes, leaving);
+        _strictest = [.. _modes.All.Select(mode => analysis.Snapshot.Access.ApplyPutQuorums(mode!))];
         _hosts = normal
             .Hosts.Values.SelectMany(host => host.Listed, (host, disk) => (disk.Id, host.Host))
             .Concat(
@@ -98,7 +102,7 @@ public sealed class AffectedVolumes
         disks.Any(_leaving.Contains)
         && (
             !_map.IsCertain
-            || _modes.All.Any(mode => mode!.WritesLeft(disks.Count()) < 0 || mode.IsHalfLost(disks.Count()))
+            || _strictest.Any(mode => mode.WritesLeft(disks.Count()) < 0 || mode.IsHalfLost(disks.Count()))
         );
 
     private VolumeRow CreateRow(IGrouping<uint, ulong> disks) =>

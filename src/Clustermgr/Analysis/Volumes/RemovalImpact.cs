@@ -130,12 +130,15 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         var (before, after) = (analysis.Evaluate(volume, _ => false), analysis.Evaluate(volume, IsRemoved));
         var known = _modes.GetValueOrDefault(volume.CodeMode, new(after.ModeName, 0, 0, 0, 0));
         _halfLost += after.Lost > before.Lost && after.Mode?.IsHalfLost(after.Lost) is true ? 1 : 0;
+        var stopsWrites =
+            before.WritesLeft >= 0
+            && analysis.Snapshot.Access.ApplyPutQuorums(after.Mode!).WritesLeft(after.Unwritable) < 0;
         _modes[volume.CodeMode] = known with
         {
             Affected = known.Affected + 1,
             NothingLeft = known.NothingLeft + (after.DataLeft == 0 ? 1 : 0),
             DataLost = known.DataLost + (after.DataLeft < 0 ? 1 : 0),
-            WritesStop = known.WritesStop + (after.WritesLeft < 0 && before.WritesLeft >= 0 ? 1 : 0),
+            WritesStop = known.WritesStop + (stopsWrites ? 1 : 0),
         };
         if (after.DataLeft <= 0)
         {

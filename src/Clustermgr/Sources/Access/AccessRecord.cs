@@ -4,7 +4,11 @@ namespace Clustermgr.Sources.Access;
 
 /// <summary>The clusters that an access service serves, and the URLs of the proxies that it uses. Both are empty if it
 /// does not say.</summary>
-public sealed record AccessListing(IReadOnlyList<ulong> Clusters, IReadOnlyList<string> Proxies);
+public sealed record AccessListing(IReadOnlyList<ulong> Clusters, IReadOnlyList<string> Proxies)
+{
+    /// <summary>The service's own put quorums, by the number of the code mode.</summary>
+    public ImmutableDictionary<int, int> PutQuorums { get; init; } = [];
+}
 
 /// <summary>The probes and the recent requests of one access service.</summary>
 /// <param name="IsCanary">True for an address that only the canary lists. The canary probes it.</param>

@@ -1,4 +1,5 @@
 using Clustermgr.Configuration;
+using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Sources.Access;
 
@@ -21,6 +22,19 @@ public sealed record AccessRecords(ImmutableArray<AccessRecord> All)
         {
             AreFromDns = !cluster.AccessSources.IsEmpty,
         };
+
+    /// <summary>Returns the code mode with the highest put quorum, its own or that of a service. A service ignores a
+    /// quorum that is higher than the number of data and parity units.</summary>
+    public CodeMode ApplyPutQuorums(CodeMode mode) =>
+        All.Select(access => access.Listing?.PutQuorums.GetValueOrDefault(mode.Number))
+            .Where(quorum => quorum > mode.PutQuorum && quorum <= mode.Data + mode.Parity)
+            .Max()
+            is { } highest
+            ? mode with
+            {
+                PutQuorum = highest,
+            }
+            : mode;
 
     /// <summary>Keeps what is known of the services that a new configuration still lists.</summary>
     public AccessRecords CarryOverTo(AccessRecords initial) =>

@@ -137,7 +137,23 @@ public sealed class ProbeClient(
                 status.TryGetProperty("services", out var clusters) && clusters.ValueKind == JsonValueKind.Object
                     ? [.. clusters.EnumerateObject().SelectMany(cluster => ReadProxies(cluster.Value))]
                     : []
-            );
+            )
+            {
+                PutQuorums = ReadPutQuorums(status),
+            };
+
+        static ImmutableDictionary<int, int> ReadPutQuorums(JsonElement status) =>
+            status.TryGetProperty("config", out var config)
+            && config.ValueKind == JsonValueKind.Object
+            && config.TryGetProperty("code_mode_put_quorums", out var quorums)
+            && quorums.ValueKind == JsonValueKind.Object
+                ? quorums
+                    .EnumerateObject()
+                    .DistinctBy(ReadNumber)
+                    .ToImmutableDictionary(ReadNumber, mode => mode.Value.GetInt32())
+                : [];
+
+        static int ReadNumber(JsonProperty mode) => int.TryParse(mode.Name, out var number) ? number : 0;
 
         static IEnumerable<string> ReadProxies(JsonElement services) =>
             services.TryGetProperty("PROXY", out var urls) && urls.ValueKind == JsonValueKind.Array

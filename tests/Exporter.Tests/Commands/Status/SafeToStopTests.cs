@@ -98,6 +98,22 @@ public sealed class SafeToStopTests
         Assert.InRange(cli.Cluster.Age.TotalSeconds, 0, 10);
     }
 
+    [Theory]
+    [InlineData(null, "", "safe$")]
+    [InlineData(12, "", "unsafe: .*would accept no writes")]
+    [InlineData(12, "largemode on", "unsafe: .*would accept no writes")]
+    [InlineData(12, "host 6 off", "unsafe: .*would accept no writes")]
+    [InlineData(8, "", "safe$")]
+    [InlineData(8, "host 6 off", "unsafe: .*would accept no writes")]
+    public void TheHighestPutQuorumOfTheCodeModeAndTheAccessServicesCounts(int? quorum, string fault, string answer)
+    {
+        using var cli = new AdminCliFixture(Site with { Volumes = 10_000 });
+        cli.Cluster.State.Access.PutQuorum = quorum;
+        cli.Break(fault);
+
+        AssertAnswer(answer, cli, $"--without-host=10.1.0.2 {WithAccess}");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
