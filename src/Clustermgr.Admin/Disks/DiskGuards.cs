@@ -155,16 +155,9 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
     {
         if (_order.IsOfShardnode is true)
         {
-            var expired = survey
-                .Analysis.Raft.Leader?.Reading?.Shardnodes?.Idcs.FirstOrDefault(idc => idc.Idc == First.Idc)
-                ?.Expired;
-            if (!(expired >= _targets.Length))
-            {
-                return $"shardnode {First.Host} may answer: clustermgr counts {expired ?? 0} expired disks of "
-                    + $"shardnodes in {First.Idc}, every five minutes";
-            }
+            return $"shardnode {First.Host} may answer: nothing probes its disks, so check them yourself";
         }
-        else if (
+        if (
             survey.Analysis.Snapshot.Hosts.All.FirstOrDefault(other =>
                 other.Url != First.Host && _targets.Any(target => other.Probes.LoadedDisks.Contains(target.Disk.Id))
             ) is

@@ -340,6 +340,25 @@ public class DiskWriteTests : IDisposable
     }
 
     [Fact]
+    public void AnExpiredShardnodeDiskDoesNotLetAnotherOneBeSetBroken()
+    {
+        Use(Roomy with { ShardnodesPerIdc = 2 });
+        var expiry = new AnswerEdit(null, "/stat", stat =>
+        {
+            if (stat is JsonObject)
+            {
+                stat["shard_node_space_stat"]!["disk_stat_infos"]!
+                    .AsArray()
+                    .ToList()
+                    .ForEach(idc => idc!["expired"] = 1);
+            }
+        });
+        _acted.Network = cluster => new EditedMembers(cluster, [expiry]);
+
+        AssertRefused("disk broken 2 --node-type=shardnode --yes", "shardnode http://10.4.0.2:9100 may answer");
+    }
+
+    [Fact]
     public void RemainingRequestsAreNotSentAfterOneFails()
     {
         Use(Roomy with { DisksPerBlobnode = 3 });
