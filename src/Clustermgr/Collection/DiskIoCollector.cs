@@ -217,7 +217,7 @@ public sealed class DiskIoCollector(
     /// shards than are named.</summary>
     private async Task SubtractDeletedAsync(Uri host, ulong id, DiskCounters disk, CancellationToken ct)
     {
-        if (disk.BadShards > disk.NamedShards.Count)
+        if (disk.BadShards > disk.NamedShards.Count || state.Snapshot.Disks.HasLeftService(id))
         {
             return;
         }

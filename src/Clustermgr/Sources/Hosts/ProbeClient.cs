@@ -229,7 +229,8 @@ public sealed class ProbeClient(
     /// <returns>Null if the blobnode does not say.</returns>
     public async Task<bool?> IsShardDeletedAsync(Uri url, ulong disk, ShardId shard, CancellationToken ct)
     {
-        const int UnitNotFound = 621,
+        const int DiskNotFound = 611,
+            UnitNotFound = 621,
             ShardNotFound = 651;
         var api = HttpApi.Create<IProbeReads>(
             transport,
@@ -246,7 +247,7 @@ public sealed class ProbeClient(
             );
             return (int)response.StatusCode switch
             {
-                UnitNotFound or ShardNotFound => true,
+                DiskNotFound or UnitNotFound or ShardNotFound => true,
                 < 500 => false,
                 _ => null,
             };

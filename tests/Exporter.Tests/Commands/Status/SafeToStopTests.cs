@@ -114,6 +114,33 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, $"--without-host=10.1.0.2 {WithAccess}");
     }
 
+    [Theory]
+    [InlineData("disk 8 repaired", "safe$", 0)]
+    [InlineData("disk 8 dropped", "safe$", 0)]
+    [InlineData("", "safe$", 1)]
+    public void ABadShardCountsOnlyWhileItsDiskIsInService(string change, string answer, int lookups)
+    {
+        using var cli = new AdminCliFixture(Site);
+        List<string> requests = [];
+        cli.Network = cluster => new RequestRecorder(cluster) { Requests = requests };
+        cli.Break($"inspect 8 bad 1; {change}");
+
+        AssertAnswer(answer, cli, "--without-host=10.1.2.1");
+
+        Assert.Equal(lookups, requests.Count(path => path.StartsWith("/shard/stat", StringComparison.Ordinal)));
+        Assert.Equal(lookups > 0, cli.Run("status").Output.Contains("DiskCorrupt", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void TheStatus611MeansThatAShardIsGoneEvenIfItsDiskIsStillListed()
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Network = cluster => new EditedMembers(cluster, [new(null, "/shard/stat", _ => { }, (HttpStatusCode)611)]);
+        cli.Break("inspect 8 bad 1");
+
+        Assert.True(cli.Run("status").Exit == ExitCodes.Done, cli.Screen);
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
