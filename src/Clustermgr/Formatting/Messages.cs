@@ -545,6 +545,9 @@ public static class Messages
     public static Message AccessIsShared(string access) =>
         Of($"{access} serves several clusters, so its requests can page, but are not in the rates");
 
+    public static Message AccessMayBeShared(string access) =>
+        Of($"{access} does not list its clusters, so its requests can page, but are not in the rates");
+
     public static Message AccessOfOtherCluster(string access) => Of($"{access} does not serve this cluster");
 
     public static Message AccessNotMeasuredYet(string access) => Of($"{access} has not been measured yet");

@@ -269,7 +269,7 @@ public sealed record ClientAnalysis(
                 services.FindIdcsWithoutProxy().ToList() is var idcs
                 && (
                     idcs.Count == 0
-                    || access.Listing!.Proxies.Any(url =>
+                    || (access.Listing?.Proxies ?? []).Any(url =>
                         services.Hosts.Find(url) is { } proxy && !idcs.Contains(proxy.Idc)
                     )
                 )

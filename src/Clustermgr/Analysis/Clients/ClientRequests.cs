@@ -139,8 +139,7 @@ public sealed class ClientRequests
             { Probes.Verdict: ProbeOutcome.Refused or ProbeOutcome.Hung or ProbeOutcome.Unreachable } =>
                 AccessState.Down,
             _ when Snapshot.At - access.SwitchedAt < LoadBalancerRetention => AccessState.LoadBalancer,
-            { Listing: null } or { CountsSuccesses: null } or { Window.Samples.IsEmpty: true } =>
-                AccessState.Unmeasured,
+            { CountsSuccesses: null } or { Window.Samples.IsEmpty: true } => AccessState.Unmeasured,
             { CountsSuccesses: false } => AccessState.Unusable,
             { ReadFailure: not null } when Snapshot.At - access.ReadAt > Thresholds.RequestsStaleAfter =>
                 AccessState.Unmeasured,
@@ -258,6 +257,9 @@ public sealed class ClientRequests
                 { Listing.Clusters: [] } => Messages.AccessIsForeign(access.Name),
                 _ => Messages.AccessHidesSuccesses(access.Name),
             },
+            AccessState.Shared or AccessState.Failing when access.Listing is null => Messages.AccessMayBeShared(
+                access.Name
+            ),
             AccessState.Shared or AccessState.Failing => Messages.AccessIsShared(access.Name),
             AccessState.OtherCluster => Messages.AccessOfOtherCluster(access.Name),
             _ => access.ReadFailure is { } failure

@@ -165,7 +165,10 @@ internal sealed class ClientPages(
             trigger == PageTrigger.CanaryFails ? ConditionKind.CanaryCannotWrite : ConditionKind.ClientsCannotWrite;
         var shown = analysis.FindHolding(writes).Concat(analysis.FindHolding(ConditionKind.ClientsCannotRead));
         var details = shown.FirstOrDefault()?.Sentences ?? [];
-        if (trigger == PageTrigger.RequestsFail && Clients.Requests.Counted.Any(access => access.IsShared))
+        if (
+            trigger == PageTrigger.RequestsFail
+            && Clients.Requests.Counted.Any(access => access is { IsShared: true, Listing: not null })
+        )
         {
             details = ["The access services are shared, so another cluster may be failing instead.", .. details];
         }

@@ -21,12 +21,12 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
 
     public string Name => Url.Authority;
 
-    /// <summary>Whether the service also serves other clusters. Its counters do not tell them apart.</summary>
-    public bool IsShared => Listing?.Clusters.Count > 1;
+    /// <summary>Whether the service serves other clusters too, or may. Its counters do not tell them apart.</summary>
+    public bool IsShared => Listing is null ? IsListingUnread : Listing.Clusters.Count > 1;
 
     public ProbeHistory Probes { get; init; } = ProbeHistory.None;
 
-    /// <summary>Null until the service was asked.</summary>
+    /// <summary>Null until the service has answered the request for it.</summary>
     public AccessListing? Listing { get; init; }
 
     /// <summary>Whether the last request for the listing has failed.</summary>

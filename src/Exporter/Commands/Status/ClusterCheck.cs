@@ -139,6 +139,7 @@ internal sealed class ClusterCheck(
 
     private async Task<StatusReport> CreateReportAsync(List<string> unread, CancellationToken ct)
     {
+        var ignored = IgnoreAccessListing();
         var analysis = new ClusterAnalysis(
             State.Snapshot,
             State.Analysis.Memory with
@@ -148,7 +149,7 @@ internal sealed class ClusterCheck(
             }
         );
         var unknownVolumes = DescribeUnknownAllocatable(analysis.Snapshot);
-        string?[] doubts = [ForeignMembers.DescribeDoubt(analysis.Snapshot), unknownVolumes];
+        string?[] doubts = [ForeignMembers.DescribeDoubt(analysis.Snapshot), unknownVolumes, ignored];
         var report = new StatusReport(new(analysis), [.. view.Missing, .. doubts.OfType<string>()]);
         if (options.Volumes || !options.SimulatedRemoval.IsEmpty)
         {
@@ -164,6 +165,19 @@ internal sealed class ClusterCheck(
             report = report.WithUnread([.. unread.Distinct()]);
         }
         return report.CheckSample().CheckSources();
+    }
+
+    /// <summary>A gateway often hides /access/status. A removal can be judged without it, because the counters of the
+    /// service still count. Returns a remark, or null if nothing was ignored.</summary>
+    private string? IgnoreAccessListing()
+    {
+        var listing = State.Snapshot.Unread.FirstOrDefault(source => source.Group == UnreadSource.Access);
+        if (listing is null || options.SimulatedRemoval.IsEmpty)
+        {
+            return null;
+        }
+        State.Apply(before => before with { Unread = before.Unread.Remove(listing) });
+        return $"{listing.Text}, so this assumes that the service has no put quorum of its own";
     }
 
     /// <summary>Only a probe shows whether a blobnode has come back with all its disks.</summary>

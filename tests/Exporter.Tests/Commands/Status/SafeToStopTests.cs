@@ -141,6 +141,22 @@ public sealed class SafeToStopTests
         Assert.True(cli.Run("status").Exit == ExitCodes.Done, cli.Screen);
     }
 
+    [Theory]
+    [InlineData("", "/access/status", "safe$")]
+    [InlineData("failures 100", "/access/status", "unsafe")]
+    [InlineData("process 6 lossy", "/access/status", "unsafe: writes already miss a unit")]
+    [InlineData("", "/disk/droppinglist", "unknown")]
+    public void OnlyTheUnreadListOfAnAccessServiceIsIgnored(string fault, string path, string answer)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Network = cluster => new EditedMembers(cluster, [new(null, path, _ => { }, HttpStatusCode.BadGateway)]);
+        cli.Break($"traffic 10; {fault}");
+
+        AssertAnswer(answer, cli, $"--without-host=10.1.0.2 {WithAccess}");
+
+        Assert.Contains($"{path} cannot be read", cli.Screen, StringComparison.Ordinal);
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
