@@ -26,10 +26,11 @@ internal readonly record struct ExitRule(
 
     public int GetCode(IClusterReport report) => GetCode(GetState(report));
 
-    /// <summary>Returns null unless the report simulates a removal. A ticket is no reason to block that.</summary>
+    /// <summary>Returns null unless the report simulates a removal. Neither a ticket nor a test page blocks
+    /// that.</summary>
     public MaintenanceAnswer? Answer(IClusterReport report) =>
         report is StatusReport polled && (polled.Impact is not null || polled.IsImpactUnknown)
-            ? MaintenanceAnswer.Decide(polled, OnlyFiring)
+            ? MaintenanceAnswer.Decide(polled with { Alerts = polled.Alerts?.WithoutTestPages() }, OnlyFiring)
             : null;
 
     private int GetCode(ClusterState state) =>

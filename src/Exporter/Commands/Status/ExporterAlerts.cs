@@ -1,5 +1,6 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
+using Clustermgr.Sources;
 using ClustermgrExporter.Status.Documents;
 using ClustermgrExporter.Status.Verdicts;
 
@@ -40,6 +41,15 @@ internal sealed record ExporterAlerts(AlertListDocument List, string? Note)
         );
 
     public bool? IsPageFiring(string cluster) => List.At is null ? null : Count(cluster).FiringPages > 0;
+
+    public ExporterAlerts WithoutTestPages() =>
+        this with
+        {
+            List = List with
+            {
+                Alerts = List.Alerts.RemoveAll(alert => alert.Labels.Contains(new("page", TestPage.Name))),
+            },
+        };
 
     public bool Polls(ClusterConfig cluster) => Clusters.GetValueOrDefault(cluster.Name)?.Facts.Polls(cluster) is true;
 

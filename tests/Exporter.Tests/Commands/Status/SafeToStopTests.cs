@@ -157,6 +157,23 @@ public sealed class SafeToStopTests
         Assert.Contains($"{path} cannot be read", cli.Screen, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("", "", "safe$")]
+    [InlineData("", "--fail-on=firing", "safe$")]
+    [InlineData("service PROXY off z1", "", @"unsafe: a page is firing \(SomeClientsFail\)")]
+    public void ATestPageDoesNotCount(string fault, string flag, string answer)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.StartExporter();
+        cli.Pass(20);
+        cli.Break(fault);
+        cli.Exporter!.Registry.Clusters.Single().RaiseTestPage("0a1b");
+        cli.Pass(100);
+        Assert.Contains(cli.Exporter.Firing!.Keys, alert => alert.StartsWith("TestPage", StringComparison.Ordinal));
+
+        AssertAnswer(answer, cli, $"--without-host=10.1.0.2 {flag}");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
