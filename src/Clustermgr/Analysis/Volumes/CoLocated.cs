@@ -2,8 +2,10 @@ namespace Clustermgr.Analysis.Volumes;
 
 /// <summary>A member, proxy or scheduler that a simulated removal stops.</summary>
 /// <param name="Cost">The impact of losing the process; null if there is none, or if it is unknown.</param>
-public sealed record CoLocated(string Description, string? Cost)
+public sealed record CoLocated(string Kind, string Name, string? Cost = null)
 {
+    public const string Member = "member";
+
     /// <summary>Why the impact is unknown; null if it is known.</summary>
     public string? Doubt { get; init; }
 

@@ -33,13 +33,14 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     /// <summary>The worst of the volumes that would be lost or have no parity left.</summary>
     public ImmutableArray<DamagedVolume> Worst { get; private set; } = [];
 
-    public ImmutableArray<CoLocated> CoLocated =>
-        field.IsDefault ? field = [.. SharedMachines.Find(analysis.Storage.Services, _hosts)] : field;
+    public SharedMachines Machines => field ??= new(analysis.Storage.Services, _hosts);
+
+    public ImmutableArray<CoLocated> CoLocated => field.IsDefault ? field = Machines.FindStopped() : field;
 
     /// <summary>Removed hosts and disks that hold no unit of any volume.</summary>
     public IEnumerable<string> Unmatched =>
         [
-            .. _hosts.Except(_seenHosts, StringComparer.OrdinalIgnoreCase),
+            .. _hosts.Except(_seenHosts, StringComparer.OrdinalIgnoreCase).Where(name => !Machines.NamesProcess(name)),
             .. _disks.Except(_seenDisks).Select(disk => $"disk {disk}"),
         ];
 

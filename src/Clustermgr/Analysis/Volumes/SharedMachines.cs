@@ -5,27 +5,71 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Volumes;
 
-internal static class SharedMachines
+/// <summary>Finds the processes that a removal stops, other than blobnodes. A machine stops if it is named without a
+/// port, or if all its blobnodes are named. The host:port of any other process names only that process.</summary>
+public sealed class SharedMachines
 {
-    /// <summary>Finds the processes on removed machines. A machine counts as removed if all its blobnodes
-    /// are.</summary>
-    /// <param name="removed">Removed blobnodes as host:port, and names of machines.</param>
-    public static IEnumerable<CoLocated> Find(HostAnalysis analysis, IReadOnlySet<string> removed)
+    private readonly HostAnalysis _analysis;
+    private readonly ILookup<string, Process> _byMachine;
+    private readonly List<Process> _named;
+    private readonly HashSet<string> _machines;
+
+    /// <param name="removed">Processes as host:port, and names of machines.</param>
+    internal SharedMachines(HostAnalysis analysis, IReadOnlySet<string> removed)
     {
-        var kept = analysis
-            .Hosts.Get(ServiceRecord.Blobnode)
-            .Where(host => !removed.Contains(host.Name) && host.Liveness != Liveness.Retired);
-        var machines = removed.Select(GetMachine).Except(kept.Select(host => GetMachine(host.Name))).ToHashSet();
-
-        return FindMembers(analysis.Raft, IsRemoved)
-            .Concat(
-                from host in analysis.Hosts.All
-                where !host.IsBlobnode && IsRemoved(host.Name)
-                select DescribeService(analysis, host, IsRemoved)
-            );
-
-        bool IsRemoved(string address) => machines.Contains(GetMachine(address));
+        List<Process> all =
+        [
+            .. analysis.Snapshot.Members.Select(member => new Process(CoLocated.Member, member.Name, member.Address)),
+            .. from host in analysis.Hosts.All
+            where host.Liveness != Liveness.Retired
+            select new Process(host.Service, host.Name, host.Name),
+        ];
+        (_analysis, _byMachine) = (analysis, all.ToLookup(process => GetMachine(process.Address)));
+        _named = all.FindAll(process =>
+            !process.IsBlobnode && (removed.Contains(process.Address) || removed.Contains(process.Name))
+        );
+        _machines =
+        [
+            .. removed
+                .Where(name => !NamesProcess(name))
+                .Select(GetMachine)
+                .Where(machine =>
+                    _byMachine[machine].All(process => !process.IsBlobnode || removed.Contains(process.Address))
+                ),
+        ];
     }
+
+    public ImmutableArray<CoLocated> FindStopped() =>
+        [
+            .. FindMembers(_analysis.Raft, IsRemoved),
+            .. from host in _analysis.Hosts.All
+            where !host.IsBlobnode && IsRemoved(host.Name)
+            select DescribeService(_analysis, host, IsRemoved),
+        ];
+
+    public bool NamesProcess(string name) =>
+        _named.Exists(process =>
+            name.Equals(process.Address, StringComparison.OrdinalIgnoreCase) || name == process.Name
+        );
+
+    /// <summary>Says which processes would stop without their machines, and what else runs there. Null if there are
+    /// none.</summary>
+    public string? DescribeScope()
+    {
+        const int MaxNames = 5;
+        var alone = _named.FindAll(process => !_machines.Contains(GetMachine(process.Address)));
+        var others = alone.SelectMany(process => _byMachine[GetMachine(process.Address)]).Except(alone).ToList();
+        var names =
+            string.Join(", ", others.Take(MaxNames))
+            + (others.Count > MaxNames ? $" and {others.Count - MaxNames} more" : "");
+        return alone.Count == 0
+            ? null
+            : $"about the process of {string.Join(", ", alone)}, not its machine, which "
+                + (others.Count == 0 ? "runs nothing else that is known" : $"also runs {names}");
+    }
+
+    private bool IsRemoved(string address) =>
+        _machines.Contains(GetMachine(address)) || _named.Exists(process => process.Address == address);
 
     /// <summary>Finds the removed members, also those that only the leader lists.</summary>
     private static IEnumerable<CoLocated> FindMembers(MemberAnalysis raft, Func<string, bool> isRemoved)
@@ -43,7 +87,7 @@ internal static class SharedMachines
                 )
             select peer.Member?.Name ?? peer.Row.Host;
         return from name in polled.Select(member => member.Name).Concat(others)
-            select new CoLocated($"member {name}", keepsQuorum is false ? "the quorum would be lost" : null)
+            select new CoLocated(CoLocated.Member, name, keepsQuorum is false ? "the quorum would be lost" : null)
             {
                 Doubt = keepsQuorum is null ? "the quorum may be lost: not enough other voters answer" : null,
             };
@@ -53,7 +97,7 @@ internal static class SharedMachines
 
     private static CoLocated DescribeService(HostAnalysis analysis, HostState host, Func<string, bool> isRemoved)
     {
-        var process = new CoLocated($"{host.Service} {host.Name}", null);
+        var process = new CoLocated(host.Service, host.Name);
         var spares = analysis
             .Hosts.Get(host.Service)
             .Where(other => other.Idc == host.Idc && !other.Liveness.IsUnavailable && !isRemoved(other.Name))
@@ -78,4 +122,11 @@ internal static class SharedMachines
 
     private static string GetMachine(string address) =>
         MemberIdentity.HostOf(address) is { Length: > 0 } machine ? machine : address;
+
+    private sealed record Process(string Kind, string Name, string Address)
+    {
+        public bool IsBlobnode => Kind == ServiceRecord.Blobnode;
+
+        public override string ToString() => $"{Kind} {Name}";
+    }
 }

@@ -61,8 +61,8 @@ internal sealed class StatusFlags
 
     private readonly Option<string[]> _withoutHost = Flag.Texts(
         "--without-host=HOST",
-        "Show which volumes would lose data or stop accepting writes without this blobnode; may be repeated. "
-            + "Example: --without-host=10.1.0.1:8889"
+        "Show which volumes would lose data or stop accepting writes without this blobnode, other process "
+            + "or machine; may be repeated. Example: --without-host=10.1.0.1:8889"
     );
 
     private readonly Option<string[]> _withoutDisk = Flag.Texts(

@@ -144,7 +144,10 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
         StatusDocument.Create(
             Status,
             (Answer ?? new ExitRule(Severity.Ticket).Answer(this)) is { } answer
-                ? new($"{answer}", answer.Safety == Safety.Safe ? TextStyle.Healthy : TextStyle.Page)
+                ? new(
+                    $"{answer}{(Impact?.Machines.DescribeScope() is { } scope ? $" ({scope})" : "")}",
+                    answer.Safety == Safety.Safe ? TextStyle.Healthy : TextStyle.Page
+                )
                 : new(
                     Verdict.Text + DescribeUnreached(),
                     Kind == VerdictKind.Healthy && Gap is not null

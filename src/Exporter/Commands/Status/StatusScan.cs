@@ -121,7 +121,8 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
         Notes.AddRange(impact.CoLocated.Select(process => process.Doubt).OfType<string>().Distinct());
         Remarks.AddRange(
             from process in impact.CoLocated
-            select $"{process.Description} runs there too"
+            let verb = impact.Machines.NamesProcess(process.Name) ? "would stop" : "runs there too"
+            select $"{process.Kind} {process.Name} {verb}"
                 + (process.Doubt is null ? $": {process.Cost ?? "others would take over"}" : "")
         );
     }

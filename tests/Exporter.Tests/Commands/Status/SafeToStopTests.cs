@@ -174,6 +174,24 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, $"--without-host=10.1.0.2 {flag}");
     }
 
+    [Theory]
+    [InlineData("10.1.0.1:9998", @"safe \(about the process of member 10.1.0.1:9998, .* runs blobnode 10.1.0.1:8889")]
+    [InlineData("http://10.0.0.3:9998", @"safe \(about the process of member 10.0.0.3:9998, .* nothing else")]
+    [InlineData("10.1.0.1:9998 --without-host=10.0.0.3:9998", "unsafe: the quorum would be lost")]
+    [InlineData("10.1.0.1:9998 --without-host=10.1.0.2:8889", "safe")]
+    [InlineData("10.1.0.1 --without-host=10.1.0.2:8889", "unsafe: .*would accept no writes$")]
+    [InlineData("10.2.1.1:9800", @"safe \(about the process of scheduler 10.2.1.1:9800")]
+    [InlineData("10.2.0.1:9800", "unsafe: repairs would stop")]
+    [InlineData("10.3.0.1:9600", @"unsafe: clients in z0 .* \(about the process of proxy 10.3.0.1:9600")]
+    [InlineData("10.0.0.3:9999", "unknown: .*misspelled")]
+    public void TheAddressOfAProcessNamesOnlyThatProcess(string names, string answer)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Cluster.Move(2, "10.1.0.1");
+
+        AssertAnswer(answer, cli, $"--without-host={names}");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
