@@ -1,6 +1,6 @@
 namespace Clustermgr.Analysis.Volumes;
 
-/// <summary>A member, proxy or scheduler that a simulated removal stops.</summary>
+/// <summary>A member, proxy, scheduler or access service that a simulated removal stops.</summary>
 /// <param name="Cost">The impact of losing the process; null if there is none, or if it is unknown.</param>
 public sealed record CoLocated(string Kind, string Name, string? Cost = null)
 {

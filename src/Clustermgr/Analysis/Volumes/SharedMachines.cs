@@ -9,6 +9,8 @@ namespace Clustermgr.Analysis.Volumes;
 /// port, or if all its blobnodes are named. The host:port of any other process names only that process.</summary>
 public sealed class SharedMachines
 {
+    private const string AccessService = "access service";
+
     private readonly HostAnalysis _analysis;
     private readonly ILookup<string, Process> _byMachine;
     private readonly List<Process> _named;
@@ -23,6 +25,7 @@ public sealed class SharedMachines
             .. from host in analysis.Hosts.All
             where host.Liveness != Liveness.Retired
             select new Process(host.Service, host.Name, host.Name),
+            .. analysis.Snapshot.Access.All.Select(access => new Process(AccessService, access.Name, access.Name)),
         ];
         (_analysis, _byMachine) = (analysis, all.ToLookup(process => GetMachine(process.Address)));
         _named = all.FindAll(process =>
@@ -45,6 +48,9 @@ public sealed class SharedMachines
             .. from host in _analysis.Hosts.All
             where !host.IsBlobnode && IsRemoved(host.Name)
             select DescribeService(_analysis, host, IsRemoved),
+            .. from access in _analysis.Snapshot.Access.All
+            where IsRemoved(access.Name)
+            select new CoLocated(AccessService, access.Name, $"the listed access service {access.Name} would page"),
         ];
 
     public bool NamesProcess(string name) =>
@@ -115,6 +121,10 @@ public sealed class SharedMachines
             ServiceRecord.Scheduler when analysis.FindLeadingSchedulers().Contains(host) => process with
             {
                 Cost = "repairs would stop",
+            },
+            ServiceRecord.Scheduler when analysis.Snapshot.Scheduler.Host.Length == 0 => process with
+            {
+                Doubt = "repairs may stop: no scheduler says which of them leads",
             },
             _ => process,
         };

@@ -125,6 +125,12 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             select $"{process.Kind} {process.Name} {verb}"
                 + (process.Doubt is null ? $": {process.Cost ?? "others would take over"}" : "")
         );
+        if (impact.CoLocated.Any(process => process.Kind == CoLocated.Member))
+        {
+            Remarks.Add(
+                "powering off a member's machine can page, although stopping its process for under ten minutes does not"
+            );
+        }
     }
 
     /// <summary>Resolves the hosts, racks and IDCs of the removal to blobnodes and disk ids.</summary>
@@ -142,6 +148,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             snapshot
                 .Hosts.All.Select(host => host.Name)
                 .Concat(snapshot.Members.Select(member => member.Address))
+                .Concat(snapshot.Access.All.Select(access => access.Name))
                 .Select(address => address[..Math.Max(0, address.LastIndexOf(':'))])
         );
         _registered.UnionWith(disks.Select(disk => $"disk {disk.Id}"));

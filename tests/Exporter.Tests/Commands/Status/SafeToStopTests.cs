@@ -192,6 +192,32 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, $"--without-host={names}");
     }
 
+    [Theory]
+    [InlineData("firewall reject", "10.2.0.1", "unknown: repairs may stop")]
+    [InlineData("", "10.2.1.1", "safe$")]
+    [InlineData("", "10.4.0.1", "unsafe: the listed access service 10.4.0.1:9500 would page")]
+    public void AMachineIsNotSafeIfItMayRunTheLeadingSchedulerOrRunsAListedAccessService(
+        string fault,
+        string machine,
+        string answer
+    )
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Break(fault);
+
+        AssertAnswer(answer, cli, $"--without-host={machine} {WithAccess}");
+    }
+
+    [Theory, InlineData("10.0.0.2", true), InlineData("10.1.0.2", false)]
+    public void TheAnswerForAMembersMachineSaysThatPoweringItOffCanPage(string machine, bool warns)
+    {
+        using var cli = new AdminCliFixture(Site);
+
+        AssertAnswer("safe$", cli, $"--without-host={machine}");
+
+        Assert.Equal(warns, cli.Screen.Contains("powering off a member's machine can page", StringComparison.Ordinal));
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
