@@ -8,7 +8,7 @@ public sealed class SiteTests
     private const string Golden = "tests/Exporter.Scenarios/Golden/sites.txt";
 
     private const string Heading = """
-        # What happens when each fault of Sites/sites.txt is played at each site. A changed line needs a reason in its commit.
+        # What happens when each fault of Sites/sites.txt is played at each site. A changed line needs a reason.
         #   site/fault | exit codes | exit codes | clustermgr_cluster_can_write | pages | tickets | causes
         # The first of two values is from a moment in the fault, and the second from the end.
         # Times count from the beginning of the fault. An alert without an end still fires at the end.

@@ -89,16 +89,16 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
             ? WithDoubt(first.Text, "see the runbook StaleData")
             : this;
 
-    /// <summary>Withdraws the all-clear if every write of the sample has failed, and they were too few to prove an
-    /// outage.</summary>
+    /// <summary>Withdraws the all-clear if writes of the sample have failed that are too few to prove a fault, and too
+    /// many for background errors.</summary>
     public StatusReport CheckSample() =>
         Analysis.Clients
-            is {
-                Shown.Writes: { Answer: ClientCan.Yes, Obstacle: null },
-                Requests.Writes.Recent: { Failed: > 0 and var failed, Succeeded: 0 }
-            }
+            is { Shown.Writes: { Answer: ClientCan.Yes, Obstacle: null }, Requests.Writes.Recent: var writes }
+        && writes is { Failed: > 0, Succeeded: 0 } or { Failed: >= 3, FailedShare: >= 0.2 }
             ? WithDoubt(
-                $"no write succeeded in the sample, and {failed} failed",
+                writes.Succeeded == 0
+                    ? $"no write succeeded in the sample, and {writes.Failed} failed"
+                    : $"{writes.Failed} of {writes.All} writes failed in the sample",
                 "run status again, or ask a running exporter with --exporter=URL"
             )
             : this;

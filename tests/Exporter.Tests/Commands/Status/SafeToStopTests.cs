@@ -218,6 +218,19 @@ public sealed class SafeToStopTests
         Assert.Equal(warns, cli.Screen.Contains("powering off a member's machine can page", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(2, 33, @"unknown: \d of \d+ writes failed in the sample")]
+    [InlineData(10, 33, "unsafe")]
+    [InlineData(2, 2, "safe$")]
+    [InlineData(10, 2, "safe$")]
+    public void AFewFailingWritesAreNoAllClearAndBackgroundErrorsAre(int perSecond, int percent, string answer)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Break($"traffic {perSecond}; failures {percent}");
+
+        AssertAnswer(answer, cli, $"--without-host=10.1.0.2 {WithAccess}");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
