@@ -269,7 +269,7 @@ public sealed class VolumeScanTests : IDisposable
             asked.Judge(_ => new SimulatorHandler([_cluster], _clock), StatusCliFixture.Config(_cluster), without)
         );
         return (
-            StatusText.Format([report], ClustermgrExporter.Terminal.TerminalFormat.Pipe),
+            StatusText.Format([report], ClustermgrExporter.Terminal.TerminalFormat.Pipe, verbose: true),
             new ExitRule(Severity.Ticket).GetCode(report)
         );
     }

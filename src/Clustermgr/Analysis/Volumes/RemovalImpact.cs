@@ -147,19 +147,26 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
         }
     }
 
-    private IEnumerable<string> DescribeImpacts()
+    /// <summary>Describes each harm, the worst first.</summary>
+    public IEnumerable<string> DescribeImpacts()
     {
         var (lost, stopped) = (_modes.Values.Sum(mode => mode.DataLost), _modes.Values.Sum(mode => mode.WritesStop));
-        (long Volumes, string Text)[] impacts =
+        var costs = CoLocated.ToLookup(process => process.Kind == Volumes.CoLocated.Member, process => process.Cost);
+        string?[] impacts =
         [
-            (lost, "would lose data"),
-            (stopped, "would accept no writes"),
-            (lost + stopped == 0 ? _halfLost : 0, $"would lack half of {(_halfLost == 1 ? "its" : "their")} parity"),
+            Count(lost, "would lose data"),
+            .. costs[true],
+            Count(stopped, "would accept no writes"),
+            .. costs[false],
+            Count(
+                lost + stopped == 0 ? _halfLost : 0,
+                $"would lack half of {(_halfLost == 1 ? "its" : "their")} parity"
+            ),
         ];
-        return impacts
-            .Where(impact => impact.Volumes > 0)
-            .Select(impact => $"{Pluralizer.Count(impact.Volumes, "volume")} {impact.Text}")
-            .Union(CoLocated.Select(process => process.Cost).OfType<string>());
+        return impacts.OfType<string>().Distinct();
+
+        static string? Count(long volumes, string text) =>
+            volumes > 0 ? $"{Pluralizer.Count(volumes, "volume")} {text}" : null;
     }
 
     public bool Removes(string host) => _hosts.Contains(NormalizeHost(host));

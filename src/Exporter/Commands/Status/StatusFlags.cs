@@ -51,7 +51,8 @@ internal sealed class StatusFlags
 
     private readonly Option<bool> _verbose = Flag.Switch(
         "--verbose",
-        "Also show what is as usual: the raft peers, the counts of volumes, and every switch"
+        "Also show what is as usual: the raft peers, the counts of volumes, and every switch. With --without-*, show "
+            + "the affected volumes and the whole status"
     );
     private readonly Option<bool> _volumes = Flag.Switch(
         "--volumes",

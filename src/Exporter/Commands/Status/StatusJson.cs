@@ -52,7 +52,11 @@ internal sealed class WithoutDocument(MaintenanceAnswer answer, RemovalImpact? i
 {
     public string Answer => LabelNames.ToLabel(answer.Safety);
 
-    public string? Reason => answer.Reason;
+    /// <summary>The worst reason. If that is a harm of the removal, it is joined with the other harms.</summary>
+    public string? Reason =>
+        answer.Safety == Safety.Unsafe && impact is { IsHarmful: true }
+            ? impact.Describe()
+            : answer.Reasons.FirstOrDefault();
 
     /// <summary>Null if the answer is unknown.</summary>
     public bool? Harms => answer.Safety == Safety.Unknown ? null : answer.Safety == Safety.Unsafe;

@@ -29,8 +29,11 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     /// <summary>Why any removal is unsafe now, whatever its impact on the volumes; null if nothing is known.</summary>
     public string? Hazard { get; private init; }
 
-    /// <summary>The answer of --without-* under the rule of --fail-on; null for the default rule.</summary>
-    public MaintenanceAnswer? Answer { get; init; }
+    /// <summary>The rule of --fail-on, on which the answer of --without-* depends.</summary>
+    public ExitRule Rule { get; init; } = new(Severity.Ticket);
+
+    /// <summary>Null unless a removal is simulated.</summary>
+    public MaintenanceAnswer? Answer => Rule.Answer(this);
 
     /// <summary>Why the check gives no all-clear, such as reads that missed their deadline; null if it may.</summary>
     public string? Doubt { get; private init; }
@@ -143,7 +146,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     public ReportDocument CreateDocument(bool watched) =>
         StatusDocument.Create(
             Status,
-            (Answer ?? new ExitRule(Severity.Ticket).Answer(this)) is { } answer
+            Answer is { } answer
                 ? new(
                     $"{answer}{(Impact?.Machines.DescribeScope() is { } scope ? $" ({scope})" : "")}",
                     answer.Safety == Safety.Safe ? TextStyle.Healthy : TextStyle.Page

@@ -24,9 +24,7 @@ internal sealed class StatusScreen(
         var before = _before;
         _before = reports = [
             .. reports.Select(report =>
-                report is StatusReport polled
-                    ? WithStartTimes(polled with { Answer = options.Exit.Answer(polled) })
-                    : report
+                report is StatusReport polled ? WithStartTimes(polled with { Rule = options.Exit }) : report
             ),
         ];
         if (options.Json)
@@ -43,7 +41,7 @@ internal sealed class StatusScreen(
             before,
             watched: options.Watch is not null,
             brief: reports.Length > 1 && !options.Wide && !options.Verbose && !options.Volumes,
-            verbose: options.Verbose || options.Wide
+            verbose: options.Verbose || options.Wide || options is { Volumes: true, SimulatedRemoval.IsEmpty: false }
         );
         if (options.Watch is null)
         {

@@ -30,11 +30,23 @@ internal static class StatusText
         var old = before?.ToDictionary(report => report.Cluster, report => Document(report), StringComparer.Ordinal);
         ReportDocument Document(IClusterReport report)
         {
-            var whole = verbose ? report.CreateDocument(watched) : report.CreateDocument(watched).WithoutDetails();
-            return brief ? Brief(whole) : whole;
+            var whole = report.CreateDocument(watched);
+            return verbose ? whole
+                : report is StatusReport { Answer: { } answer } polled
+                    ? whole with
+                    {
+                        Tables = [answer.Explain(polled)],
+                    }
+                : brief ? Brief(whole.WithoutDetails())
+                : whole.WithoutDetails();
         }
         string Print(IClusterReport report) => printer.Print(Document(report), old?.GetValueOrDefault(report.Cluster));
         var all = clusters.ToList();
+        if (!verbose && all.Exists(report => report is StatusReport { Answer: not null }))
+        {
+            return string.Concat(all.OrderByDescending(report => report.Urgency).Select(Print))
+                + "--verbose shows the volumes and the whole status\n";
+        }
         var note = all.TrueForAll(report => report.HasHistory) ? RunbookNote : HistoryNote;
         if (!brief)
         {

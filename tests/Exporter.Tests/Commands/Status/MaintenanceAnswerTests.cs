@@ -32,6 +32,28 @@ public sealed class MaintenanceAnswerTests
     }
 
     [Fact]
+    public void TheAnswerHasOneLineForEachReasonAndVerboseShowsTheRest()
+    {
+        const string Command =
+            "status --without-idc=z0 --without-host=10.0.0.1 --without-host=10.0.0.2 --without-host=10.3.0.1";
+        using var admin = new AdminCliFixture();
+        admin.Break("disk 40 broken");
+
+        var lines = admin.Run(Command).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+        Assert.Equal("prod-z0: unsafe: the quorum would be lost", lines[0]);
+        Assert.Matches(@"^  also +\d+ volumes would accept no writes$", lines[1]);
+        Assert.Matches("^  also +clients in z0 could neither write nor read$", lines[2]);
+        Assert.Matches("^  now +.*disk 40", lines[^2]);
+        Assert.All(lines[1..^1], line => Assert.Matches("^  (also|note|now) ", line));
+        Assert.Contains("VOLUMES AFFECTED", admin.Run($"{Command} --verbose").Output, StringComparison.Ordinal);
+        Assert.Matches(
+            @"^the quorum would be lost and \d+ volumes would accept no writes and clients in z0",
+            (string?)JsonNode.Parse(admin.Run($"{Command} -o json").Output)!["clusters"]![0]!["without"]!["reason"]
+        );
+    }
+
+    [Fact]
     public void AHealthyClusterFitsOneScreenAndVerboseShowsTheRest()
     {
         using var admin = new AdminCliFixture(new() { SchedulersRun = true });

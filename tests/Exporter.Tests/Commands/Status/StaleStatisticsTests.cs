@@ -23,9 +23,9 @@ public sealed class StaleStatisticsTests
         cli.Break(recovery);
         cli.Pass(90);
 
-        var (exit, output, _) = cli.Run($"status --without-host=10.1.0.2 {flag}");
+        var (exit, output, _) = cli.Run($"status --without-host=10.1.0.2 --verbose {flag}");
 
         Assert.True(exit == expected, $"exit code {exit}: {cli.Screen}");
-        Assert.Equal(expected != ExitCodes.Done, output.Contains("no heartbeat", StringComparison.Ordinal));
+        Assert.Equal(expected != ExitCodes.Done, Regex.IsMatch(output, "no heartbeat|DisksSilent"));
     }
 }
