@@ -95,14 +95,21 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     public IReadOnlyList<(string Idc, int Hosts)> FindShortIdcs()
     {
         var snapshot = analysis.Snapshot;
-        if (!DiskFacts.GetSpareHosts(analysis.Storage).Any())
+        if (snapshot is not { HostChunks: { } chunks, WidestCodeMode: { HostsPerIdc: var needed, Azs: var idcs } })
         {
             return [];
         }
-        var removed = snapshot.HostChunks!.Hosts.Keys.Where(host => _hosts.Contains(NormalizeHost(host)));
-        var needed = snapshot.WidestCodeMode!.HostsPerIdc;
-        return snapshot
-            .HostChunks.GetReserves(analysis.Storage.Services.Hosts.UnusableBlobnodes.Union(removed))
+        // A host that fails probes may still count for clustermgr, which then reports writable space.
+        var mayBeHostAware =
+            DiskFacts.GetSpareHosts(analysis.Storage).Any()
+            || chunks.GetReserves([]).Count(idc => idc.Hosts >= needed) == idcs;
+        if (!mayBeHostAware)
+        {
+            return [];
+        }
+        var removed = chunks.Hosts.Keys.Where(Removes);
+        return chunks
+            .GetReserves(analysis.Storage.Services.Hosts.UnusableBlobnodes.Union(removed))
             .Where(idc => idc.Hosts < needed)
             .Select(idc => (idc.Idc, idc.Hosts))
             .ToList();

@@ -231,6 +231,15 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, $"--without-host=10.1.0.2 {WithAccess}");
     }
 
+    [Theory, InlineData(4, "unsafe: .*would accept no writes"), InlineData(5, "safe$")]
+    public void ABlobnodeThatOnlySendsHeartbeatsMayBeStoppedOnlyIfItsIdcHasASpareHost(int hosts, string answer)
+    {
+        using var cli = new AdminCliFixture(Site with { BlobnodesPerIdc = hosts });
+        cli.Break("process 1 blocked");
+
+        AssertAnswer(answer, cli, "--without-host=10.1.0.1");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
