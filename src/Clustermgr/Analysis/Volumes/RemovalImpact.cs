@@ -1,7 +1,9 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Formatting;
+using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Services;
+using Clustermgr.Sources.Switches;
 using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Analysis.Volumes;
@@ -165,6 +167,7 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .. costs[true],
             Count(stopped, "would accept no writes"),
             .. costs[false],
+            FindBlockedRepair(),
             Count(
                 lost + stopped == 0 ? _halfLost : 0,
                 $"would lack half of {(_halfLost == 1 ? "its" : "their")} parity"
@@ -174,6 +177,26 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
 
         static string? Count(long volumes, string text) =>
             volumes > 0 ? $"{Pluralizer.Count(volumes, "volume")} {text}" : null;
+    }
+
+    /// <summary>A disk that is taken out must be repaired, and a repair that cannot begin pages.</summary>
+    private string? FindBlockedRepair()
+    {
+        var snapshot = analysis.Snapshot;
+        var full = (
+            from host in snapshot.HostChunks?.Hosts.Values ?? []
+            where host.Listed.Any(disk => _seenDisks.Contains(disk.Id) && _disks.Contains(disk.Id))
+            where analysis.Storage.FindReserve(host.Idc)?.Usable == 0
+            select host.Idc
+        ).Min(StringComparer.Ordinal);
+        var state = snapshot.Switches.First(entry => entry.Key == TaskReading.DiskRepair).State;
+        return !_seenDisks.Overlaps(_disks) ? null
+            : analysis.Storage.Services.IsLeadingSchedulerDown() is true
+                ? "no repair would begin while the leading scheduler is down"
+            : state is not (SwitchState.Enabled or SwitchState.Unknown)
+                ? "no repair would begin while disk_repair is off"
+            : full is not null ? $"no repair would begin while {full} has no free chunk"
+            : null;
     }
 
     public bool Removes(string host) => _hosts.Contains(NormalizeHost(host));

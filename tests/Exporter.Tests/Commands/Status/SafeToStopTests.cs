@@ -240,6 +240,19 @@ public sealed class SafeToStopTests
         AssertAnswer(answer, cli, "--without-host=10.1.0.1");
     }
 
+    [Theory]
+    [InlineData("", "safe$")]
+    [InlineData("service SCHEDULER off z1", "safe$")]
+    [InlineData("service SCHEDULER off z0", "unsafe: no repair would begin while the leading scheduler is down")]
+    [InlineData("switch disk_repair false", "unsafe: no repair would begin while disk_repair is off")]
+    public void ADiskMayBeTakenOutOnlyIfItsRepairCanBegin(string fault, string answer)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Break(fault);
+
+        AssertAnswer(answer, cli, "--without-disk=5");
+    }
+
     /// <param name="answer">A pattern for the first line, after the cluster's name.</param>
     private static void AssertAnswer(string answer, AdminCliFixture cli, string flags)
     {
