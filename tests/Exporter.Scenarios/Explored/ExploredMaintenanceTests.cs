@@ -16,17 +16,16 @@ public sealed class ExploredMaintenanceTests
     private static readonly TimeSpan CalmAfter = TimeSpan.FromMinutes(5);
 
     /// <summary>{0} is a member, {1} a blobnode, {2} a disk and {3} an IDC.</summary>
+    private static readonly Fault[] Stops = [new("kill {0}", "start {0}"), new("host {1} off", "host {1} on")];
+
+    /// <inheritdoc cref="Stops"/>
     private static readonly Fault[] Faults =
     [
-        new("kill {0}", "start {0}"),
-        new("kill {0}", "start {0}"),
+        .. Stops,
+        .. Stops,
         new("hang {0}", "resume {0}"),
         new("vanish {0}", "start {0}"),
         new("isolate {0}", "heal {0}"),
-        new("kill {0}", "start {0}"),
-        new("host {1} off", "host {1} on"),
-        new("host {1} off", "host {1} on"),
-        new("host {1} off", "host {1} on"),
         new("process {1} hung", "process {1} none"),
         new("host {3} off", "host {3} on"),
         new("idc {3} off", "idc {3} on"),
@@ -67,9 +66,10 @@ public sealed class ExploredMaintenanceTests
         var random = new Random(seed);
         using var site = new MaintenanceSite(random);
         site.Pass(random.Next(60, 180));
-        var (ends, changedAt) = Disturb(site, random);
         // Half of the questions come within 70 s, and short waits are as common as long ones.
-        site.Pass(random.Next(2) == 0 ? (int)Math.Pow(70, random.NextDouble()) : random.Next(70, 700));
+        var isSoon = random.Next(2) == 0;
+        var (ends, changedAt) = Disturb(site, random, isRolling: isSoon && random.Next(3) == 0);
+        site.Pass(isSoon ? (int)Math.Pow(70, random.NextDouble()) : random.Next(70, 700));
 
         var (question, mustBeSafe) = (default(Question), false);
         for (var tries = 0; question is null && tries < MaxQuestions; tries++)
@@ -119,11 +119,12 @@ public sealed class ExploredMaintenanceTests
 
     /// <summary>Begins up to two faults, and ends some. Returns the commands that would end the others, and the time of
     /// the last change.</summary>
-    private static (List<string> Ends, TimeSpan ChangedAt) Disturb(MaintenanceSite site, Random random)
+    /// <param name="isRolling">True to stop one member or blobnode, as the previous step of a rolling restart.</param>
+    private static (List<string> Ends, TimeSpan ChangedAt) Disturb(MaintenanceSite site, Random random, bool isRolling)
     {
         var (ends, cluster, changedAt) = (new List<string>(), site.Cluster, -CalmAfter);
-        var faults = Faults.Where(fault => site.HasProbes || !fault.NeedsProbes).ToArray();
-        for (var count = random.GetItems([0, 1, 1, 1, 1, 2], 1)[0]; count > 0; count--)
+        var faults = isRolling ? Stops : [.. Faults.Where(fault => site.HasProbes || !fault.NeedsProbes)];
+        for (var count = isRolling ? 1 : random.GetItems([0, 1, 1, 1, 1, 2], 1)[0]; count > 0; count--)
         {
             var fault = faults[random.Next(faults.Length)];
             var running = cluster.Members.Where(member => member.Listening).ToList();
@@ -137,7 +138,7 @@ public sealed class ExploredMaintenanceTests
             site.Pass(random.Next(120));
             site.Do(string.Format(CultureInfo.InvariantCulture, fault.Begin, subjects));
             ends.Add(string.Format(CultureInfo.InvariantCulture, fault.End, subjects));
-            if (random.Next(5) < 2)
+            if (!isRolling && random.Next(5) < 2)
             {
                 site.Pass((int)(5 * Math.Pow(80, random.NextDouble())));
                 site.Do(ends[^1]);
