@@ -125,9 +125,15 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     private static ClientWrites Cannot(WriteObstacle obstacle) => new(obstacle, []);
 
     /// <summary>A cluster that is read-only on purpose needs no space, but it needs its hosts. A full one reports no
-    /// writable space anyway, so only the loss of most of an IDC counts.</summary>
-    private static bool LacksHosts(DiskAnalysis analysis, SpaceReading space) =>
-        space.Idcs.Any(idc => analysis.CountUnusable(idc) > (LacksSpace(space) ? idc.Available / 2 : 0));
+    /// writable space anyway, so it lacks hosts only if it would with room: by their heartbeats.</summary>
+    private static bool LacksHosts(DiskAnalysis analysis, SpaceReading space)
+    {
+        var expired = analysis
+            .Services.Hosts.GetUnavailable(ServiceRecord.Blobnode)
+            .Where(host => host.ExpiredSince is not null);
+        return space.Idcs.Any(idc => analysis.CountUnusable(idc) > (LacksSpace(space) ? idc.Available / 2 : 0))
+            || DiskFacts.AreTooFewLeft(analysis.Snapshot, expired.Select(host => host.Url).ToHashSet());
+    }
 
     private static bool LacksSpace(SpaceReading space) => space.Reserved > 0 || space.Idcs.Any(IsFull);
 

@@ -29,7 +29,14 @@ internal static class VolumeConditions
             analysis.Writes
                 is { Obstacle: WriteObstacle.Hosts or WriteObstacle.CodeModes }
                     or { Obstacle: WriteObstacle.Volumes, Answer: not ClientCan.Yes }
-            || (risk.Disks.Count > 0 && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0));
+            || (
+                risk.Disks.Count > 0
+                && DiskFacts.GetSpareHosts(analysis.Storage).Any(idc => idc.Hosts < 0)
+                // Full hosts threaten no writes where nobody writes.
+                && (
+                    !snapshot.IsReadOnly || DiskFacts.AreTooFewLeft(snapshot, analysis.Services.Hosts.UnusableBlobnodes)
+                )
+            );
         var isHidden = snapshot.LinearizableReadUp is not true || analysis.Raft.AreHeartbeatsUnreliable(snapshot.At);
         return ConditionKind.RiskHigh.Decide(
             risk.IsHigh || areWritesThreatened || (risk.UnknownReason is not null && !isHidden),

@@ -1,3 +1,4 @@
+using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Services;
@@ -73,6 +74,18 @@ public static class DiskFacts
         var isHostAware = spare.TrueForAll(idc => idc.Hosts >= 0) || analysis.LeaderStat?.Blobnodes?.Writable == 0;
         return spare.Count == mode.Azs && isHostAware ? spare : [];
     }
+
+    /// <summary>Whether these dead hosts leave an IDC with fewer than a stripe needs, however full the others are. An
+    /// IDC that never had so many runs without host_aware, and needs only that many disks.</summary>
+    internal static bool AreTooFewLeft(ClusterSnapshot snapshot, IReadOnlySet<string> dead) =>
+        snapshot is { LastHostChunks: { } chunks, WidestCodeMode.HostsPerIdc: var needed }
+        && chunks
+            .Hosts.Values.GroupBy(host => host.Idc)
+            .Where(idc => idc.Any(host => dead.Contains(host.Host)))
+            .Any(idc =>
+                idc.Where(host => !dead.Contains(host.Host)).Sum(host => idc.Count() < needed ? host.Listed.Length : 1)
+                < needed
+            );
 
     /// <summary>The IDCs in which fewer hosts have a free chunk than a new volume needs. Dead hosts count too: they
     /// must be started, not replaced.</summary>
