@@ -274,7 +274,10 @@ internal sealed class PeerDiscovery(
                 _formerNames[(peer.Node, peer.Url)] = peer.Name;
             }
             _found = new(PeerFile.Version, $"{own.Url}", others);
-            file?.Save(_found);
+        }
+        if (haveChanged || file?.IsBehind is true)
+        {
+            file?.Save(_found!);
         }
         if (haveChanged || (unfound, nameClashFix) != (_unfound, _nameClashFix))
         {

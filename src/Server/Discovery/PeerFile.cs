@@ -38,6 +38,12 @@ internal sealed class PeerFile(StorageDirectory storage)
         }
     }
 
+    /// <summary>Whether the last write has failed.</summary>
+    public bool IsBehind { get; private set; }
+
     public void Save(FoundPeers found) =>
-        storage.TryWrite(Name, JsonSerializer.SerializeToUtf8Bytes(found, FoundPeersJson.Default.FoundPeers));
+        IsBehind = !storage.TryWrite(
+            Name,
+            JsonSerializer.SerializeToUtf8Bytes(found, FoundPeersJson.Default.FoundPeers)
+        );
 }

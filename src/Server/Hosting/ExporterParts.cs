@@ -24,10 +24,6 @@ internal sealed class ExporterParts : IAsyncDisposable
         var (log, time, resolver) = (setup.Log, setup.Time, new NameResolver());
         _setup = setup;
         _storage = setup.ClaimedStorage ?? (setup.Options.StoragePath is { } path ? new(path, log) : null);
-        if (_storage?.TryLock() is true)
-        {
-            StorageOwner.Record(_storage, string.Join(' ', setup.Options.Listen));
-        }
         _time = new(time);
         Telemetry = new(() => Config!.State, () => ProcessReading.Read())
         {
@@ -56,6 +52,8 @@ internal sealed class ExporterParts : IAsyncDisposable
     public RuleMonitor Rules { get; }
 
     public WebEndpoints Endpoints { get; }
+
+    public StorageOwner CreateOwnerFile() => new(_storage!, string.Join(' ', _setup.Options.Listen), _setup.Time);
 
     public FaultFile CreateFaultFile() => new(_storage!, Registry, _setup.Time);
 

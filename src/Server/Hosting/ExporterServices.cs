@@ -17,6 +17,7 @@ internal static class ExporterServices
             services.AddHostedService(all => GetParts(all).Rules);
             if (hasStorage)
             {
+                services.AddHostedService(all => GetParts(all).CreateOwnerFile());
                 services.AddHostedService(all => GetParts(all).CreateFaultFile());
                 services.AddHostedService(all => GetParts(all).CreateProcessFile());
                 services.AddHostedService(all => GetParts(all).CreateHistoryFiles());

@@ -75,10 +75,9 @@ internal abstract class ClusterFile<T>(
                 return;
             }
             var text = JsonSerializer.SerializeToUtf8Bytes(Create(), type);
-            if (text.SequenceEqual(_saved) || storage.TryWrite(name, text))
-            {
-                (_saved, _savedRevision) = (revision is null ? text : [], revision);
-            }
+            // Only a write ends the problem of a failed one, so it is repeated even if the content changes back.
+            var isSaved = text.SequenceEqual(_saved) || storage.TryWrite(name, text);
+            (_saved, _savedRevision) = (isSaved && revision is null ? text : [], isSaved ? revision : null);
         }
         finally
         {

@@ -3,12 +3,13 @@ using Clustermgr.Formatting;
 namespace ClustermgrExporter.Storage;
 
 /// <summary>Tells whose state a directory has. An exporter that loads the alerts of another resolves them.</summary>
-internal static class StorageOwner
+/// <param name="listen">The addresses of this exporter's web server.</param>
+internal sealed class StorageOwner(StorageDirectory storage, string listen, TimeProvider time)
+    : PeriodicSaver(TimeSpan.FromSeconds(10), time)
 {
     private const string AddressFile = "listen-address";
 
-    public static void Record(StorageDirectory storage, string listen) =>
-        storage.TryWrite(AddressFile, Encoding.UTF8.GetBytes(listen + "\n"));
+    private bool _isRecorded;
 
     /// <summary>Returns the address of the exporter that wrote the directory, if it had another address and none of
     /// these clusters. A site may change either of the two.</summary>
@@ -36,4 +37,15 @@ internal static class StorageOwner
             return null; // 2.0.0 recorded no address, and a damaged file is set aside later
         }
     }
+
+    protected override bool Restore()
+    {
+        Save(isFinal: false);
+        return !_isRecorded;
+    }
+
+    /// <summary>At the start, the disk may be full, or the previous exporter may still hold the lock.</summary>
+    protected override void Save(bool isFinal) =>
+        _isRecorded =
+            _isRecorded || (storage.TryLock() && storage.TryWrite(AddressFile, Encoding.UTF8.GetBytes(listen + "\n")));
 }

@@ -70,6 +70,22 @@ public sealed class DefaultStorageTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
     }
 
+    [Fact]
+    public void AnAddressThatCouldNotBeWrittenAtTheStartIsWrittenLater()
+    {
+        var (clock, path) = (new FakeTimeProvider(), Path.Combine(_folder.Path, "listen-address"));
+        using var storage = new StorageDirectory(_folder.Path, Logger.None);
+        Directory.CreateDirectory(path);
+        new StorageOwner(storage, ":19998", clock).Start();
+        Assert.Equal("listen-address", Assert.Single(storage.Problems).Key);
+
+        Directory.Delete(path);
+        clock.Advance(TimeSpan.FromSeconds(10));
+
+        Assert.Empty(storage.Problems);
+        Assert.Equal(":19998\n", File.ReadAllText(path));
+    }
+
     private static async Task<string?> FindStorageAsync(RunningExporter running)
     {
         using var client = new ExporterClient(new(running.Url, null), TimeSpan.FromSeconds(60));
