@@ -22,6 +22,9 @@ internal sealed record ServerOptions(
     /// <summary>The directory that becomes <see cref="StoragePath"/> if this process can claim it.</summary>
     public string? DefaultStoragePath { get; init; }
 
+    /// <summary>Why that directory counts as another exporter's; null if it does not.</summary>
+    public string? StorageRefusal { get; init; }
+
     /// <summary>The URLs of other exporters, which poll other clusters.</summary>
     public ImmutableArray<Uri> PeerUrls { get; init; } = [];
 

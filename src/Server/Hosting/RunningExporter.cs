@@ -38,15 +38,25 @@ internal sealed class RunningExporter(ExporterServer server, ExporterSetup setup
         AlertingConfig? alerting = null
     )
     {
+        string? refusal = null;
         var claimed = options.DefaultStoragePath is { } path
             ? StorageDirectory.Claim(
                 path,
                 string.Join(' ', options.Listen),
                 config.Clusters.Select(cluster => cluster.Name),
-                log
+                log,
+                out refusal
             )
             : null;
-        options = claimed is null ? options : options with { StoragePath = options.DefaultStoragePath };
+        options = claimed is null
+            ? options with
+            {
+                StorageRefusal = refusal,
+            }
+            : options with
+            {
+                StoragePath = options.DefaultStoragePath,
+            };
         var setup = new ExporterSetup(config, options, log, time)
         {
             ClaimedStorage = claimed,

@@ -27,19 +27,24 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
     /// <summary>Locks a directory that nobody has named; null if it is missing, in use, or another user's or
     /// exporter's. Root may write to the directory of a service, and would erase the state of its clusters.</summary>
     /// <param name="listen">The addresses of this exporter's web server.</param>
-    public static StorageDirectory? Claim(string directory, string listen, IEnumerable<string> clusters, ILogger log)
+    /// <param name="refusal">Says whose state the directory has, and how to take it over; otherwise null.</param>
+    public static StorageDirectory? Claim(
+        string directory,
+        string listen,
+        IEnumerable<string> clusters,
+        ILogger log,
+        out string? refusal
+    )
     {
+        refusal = null;
         if (!Directory.Exists(directory) || FileOwner.Find(directory)?.User != FileOwner.OfProcess?.User)
         {
             return null;
         }
-        if (StorageOwner.FindOther(directory, listen, clusters) is { } owner)
+        refusal = StorageOwner.DescribeOther(directory, listen, clusters);
+        if (refusal is not null)
         {
-            log.Warning(
-                "{Directory:l} has the state of the exporter at {Owner:l}, so nothing is saved; give this one its own --storage.path",
-                directory,
-                owner
-            );
+            log.Warning("nothing is saved: {Refusal:l}; otherwise give this one its own --storage.path", refusal);
             return null;
         }
         var storage = new StorageDirectory(directory, log);

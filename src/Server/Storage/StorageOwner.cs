@@ -11,19 +11,23 @@ internal sealed class StorageOwner(StorageDirectory storage, string listen, Time
 
     private bool _isRecorded;
 
-    /// <summary>Returns the address of the exporter that wrote the directory, if it had another address and none of
-    /// these clusters. A site may change either of the two.</summary>
-    public static string? FindOther(string directory, string listen, IEnumerable<string> clusters)
+    /// <summary>Names the exporter that wrote the directory, if it had another address and none of these
+    /// clusters. A site may change either of the two.</summary>
+    public static string? DescribeOther(string directory, string listen, IEnumerable<string> clusters)
     {
         try
         {
-            var owner = File.ReadAllText(Path.Combine(directory, AddressFile)).Trim();
+            var file = Path.Combine(directory, AddressFile);
+            var owner = File.ReadAllText(file).Trim();
             using var faults = JsonDocument.Parse(File.ReadAllText(Path.Combine(directory, "faults.json")));
             var stored = faults
                 .RootElement.GetProperty("clusters")
                 .EnumerateArray()
                 .Select(saved => saved.GetProperty("cluster").GetString());
-            return owner == listen || stored.Intersect(clusters).Any() ? null : TextSanitizer.Clean(owner);
+            return owner == listen || stored.Intersect(clusters).Any()
+                ? null
+                : $"{directory} has the state of the exporter at {TextSanitizer.Clean(owner)}; "
+                    + $"if that one is gone for good, delete {file} and restart this one";
         }
         catch (Exception e)
             when (e

@@ -64,7 +64,7 @@ public sealed class DefaultStorageTests : IDisposable
             chown.WaitForExit();
         }
 
-        using var claimed = StorageDirectory.Claim(_folder.Path, "", [], Logger.None);
+        using var claimed = StorageDirectory.Claim(_folder.Path, "", [], Logger.None, out _);
 
         Assert.Null(claimed);
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
@@ -84,6 +84,25 @@ public sealed class DefaultStorageTests : IDisposable
 
         Assert.Empty(storage.Problems);
         Assert.Equal(":19998\n", File.ReadAllText(path));
+    }
+
+    [Fact]
+    public async Task DoctorNamesTheFileThatKeepsTheDirectoryOfAGoneExporterAndDeletingItHelps()
+    {
+        var file = Path.Combine(_folder.Path, "listen-address");
+        await (await StartAsync(_folder.Path)).DisposeAsync();
+        await using (var refused = await StartAsync(_folder.Path, "b", "127.0.0.2:0"))
+        {
+            using var client = new ExporterClient(new(refused.Url, null), TimeSpan.FromSeconds(60));
+            var status = await client.GetExporterAsync(TestContext.Current.CancellationToken);
+            Assert.Contains($"delete {file} and restart", status.StorageRefusal, StringComparison.Ordinal);
+            Assert.Null(status.StorageProblem);
+        }
+
+        File.Delete(file);
+        await using var next = await StartAsync(_folder.Path, "b", "127.0.0.2:0");
+
+        Assert.Equal(_folder.Path, await FindStorageAsync(next));
     }
 
     private static async Task<string?> FindStorageAsync(RunningExporter running)

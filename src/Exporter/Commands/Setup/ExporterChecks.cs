@@ -52,7 +52,9 @@ internal static class ExporterChecks
                     : Check.Warn(
                         "storage",
                         "none: a restart loses the history, and can miss a failed disk",
-                        "start the exporter with --storage.path=DIR"
+                        status.StorageRefusal is { } refusal
+                            ? $"{refusal}; otherwise use --storage.path=DIR"
+                            : "start the exporter with --storage.path=DIR"
                     )
             );
             checks.Add(status.Sidecar is { } sidecar ? CheckSidecars(sidecar) : []);

@@ -21,7 +21,8 @@ internal sealed record ExporterDocument(
     string? StorageProblem,
     string? StoragePath = null,
     bool ReloadFailed = false,
-    SidecarReport? Sidecar = null
+    SidecarReport? Sidecar = null,
+    string? StorageRefusal = null
 )
 {
     public const string Path = "/api/v1/exporter";
@@ -43,7 +44,8 @@ internal sealed record ExporterDocument(
             telemetry.FindProblems().FirstOrDefault(found => found.Problem == "storage").Reason,
             options.StoragePath is { } storage ? System.IO.Path.GetFullPath(storage) : null,
             !telemetry.Config.LastReloadSuccessful,
-            CreateReport(registry, telemetry.Alerting)
+            CreateReport(registry, telemetry.Alerting),
+            options.StorageRefusal
         );
 
     /// <summary>Returns null unless this exporter is a sidecar.</summary>
