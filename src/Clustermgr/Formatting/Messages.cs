@@ -258,6 +258,8 @@ public static class Messages
 
     public static Message DiskSlow(ulong disk, Message place) => Of($"disk {disk} is slow: {place}");
 
+    public static Message ManyDisksSlow(string host) => Of($"many disks are slow, on {host}");
+
     public static Message DiskCorrupt(ulong disk, Message place) => Of($"disk {disk} corrupts data: {place}");
 
     public static Message DiskSuspect(ulong disk, Message place) => Of($"disk {disk} is suspect: {place}");
@@ -476,6 +478,7 @@ public static class Messages
         Of($"restart blobnodes or mark disks as broken: they recover within 15 minutes");
     public static Message NeverSetBrokenEarly =>
         Of($"set a disk broken while its host can come back: that cannot be undone");
+    public static Message NeverDropManySlowDisks => Of($"drop these disks: so many do not fail at once");
     public static Message NeverSetHeldBackBroken =>
         Of($"pull the disk, mark it broken or restart its blobnode: CubeFS holds it back on purpose");
 
@@ -555,6 +558,7 @@ public static class Messages
     public static Message FixedDisksRepaired => Of($"the disks are repaired");
     public static Message FixedDiskWorksOrBroken => Of($"the disk works again, or is marked broken");
     public static Message FixedDiskDropped => Of($"the disk is dropped, or works normally again");
+    public static Message FixedDisksFast => Of($"the disks are fast again");
     public static Message FixedRepairMoves => Of($"the repair makes progress");
     public static Message FixedUnitsMove => Of($"the migration makes progress");
     public static Message FixedDropMoves => Of($"disk_drop is enabled again, and units leave the disk");

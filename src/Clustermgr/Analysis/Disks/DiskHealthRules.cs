@@ -17,6 +17,9 @@ public static class DiskHealthRules
     private const double SlowFactor = 5;
     private const double SlowFloorMilliseconds = 100;
 
+    /// <summary>Neither a busy disk nor a slower type of device takes this long.</summary>
+    private const double VerySlowMilliseconds = 500;
+
     public static bool IsHung(DiskIo io) =>
         io.Stalls.Any(stall => stall.Samples >= HungSamples && io.ReadAt - stall.Since >= HungAfter);
 
@@ -41,6 +44,9 @@ public static class DiskHealthRules
             { Last: not null, ReadFailure: null } => DiskHealth.Ok,
             _ => DiskHealth.Unmeasured,
         };
+
+    internal static bool IsVerySlow(DiskIo io) =>
+        io is { Last.Milliseconds: >= VerySlowMilliseconds, Previous.Milliseconds: >= VerySlowMilliseconds };
 
     private static bool IsAboveFloor(DiskIo io) =>
         io is { Last.Milliseconds: > SlowFloorMilliseconds, Previous.Milliseconds: > SlowFloorMilliseconds };

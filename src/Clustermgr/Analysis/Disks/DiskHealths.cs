@@ -8,8 +8,8 @@ public sealed class DiskHealths
 {
     private const int MinPeers = 4;
 
-    /// <summary>If more than this share of all disks is slow, on more than two hosts, no disk is reported as slow: the
-    /// cause is then high load or a different device type.</summary>
+    /// <summary>If more than this share of all disks is slow, on more than two hosts, the cause may be high load or
+    /// another type of device.</summary>
     private const double MaxSlowShare = 0.2;
 
     private readonly ClusterSnapshot _snapshot;
@@ -39,21 +39,14 @@ public sealed class DiskHealths
         var failing = _heldBack
             .Where(held => held.AreIdentified)
             .SelectMany(held => held.Candidates, (_, disk) => new UnhealthyDisk(disk, DiskHealth.Failed));
-        var measured = (
-            from entry in FindMeasured(DiskHealthRules.MayBeUnhealthy)
-            where !IsStoredHang(entry.Io)
-            let health = DiskHealthRules.Decide(entry.Io, FindPeers(entry.Disk), snapshot.DiskIo.IsFinal)
-            where health < DiskHealth.Ok
-            let disk = new DiskReading(entry.Disk.Id, entry.Host.Host, entry.Disk.Path, entry.Host.Idc, "", false)
-            select new UnhealthyDisk(disk with { Readonly = entry.Disk.IsReadonly }, health)
-        ).ToList();
+        var measured = Judge(areManySlow: false);
         var slow = measured.FindAll(disk => disk.Health == DiskHealth.Slow);
-        var isCommon = slow.DistinctBy(disk => disk.Disk.Host).Count() > 2 && slow.Count > MaxSlowShare * CountActive();
+        AreManySlow = slow.DistinctBy(disk => disk.Disk.Host).Count() > 2 && slow.Count > MaxSlowShare * CountActive();
         Unhealthy =
         [
             .. reported
                 .Concat(failing)
-                .Concat(measured.Where(disk => !(isCommon && disk.Health == DiskHealth.Slow)))
+                .Concat(AreManySlow ? Judge(areManySlow: true) : measured)
                 .DistinctBy(disk => disk.Disk.Id)
                 .OrderBy(disk => (disk.Health, disk.Disk.Id)),
         ];
@@ -61,6 +54,9 @@ public sealed class DiskHealths
 
     /// <summary>The unhealthy disks that clustermgr still lists as normal, worst first.</summary>
     public ImmutableArray<UnhealthyDisk> Unhealthy { get; }
+
+    /// <summary>Whether so many disks are slower than their peers that no single one is to blame.</summary>
+    public bool AreManySlow { get; }
 
     /// <summary>The hosts that hold back failing disks, without the exporter knowing which.</summary>
     public IEnumerable<HeldBackDisks> Unidentified => _heldBack.Where(held => !held.AreIdentified);
@@ -84,6 +80,20 @@ public sealed class DiskHealths
     /// has failed to.</summary>
     private bool IsStoredHang(DiskIo io) =>
         io.ReadAt < _snapshot.BeganAt && io.ReadFailure is null && DiskHealthRules.IsHung(io);
+
+    /// <summary>A comparison with another size, or among many slow disks, proves little. It counts only for a disk that
+    /// is slow by any standard.</summary>
+    private List<UnhealthyDisk> Judge(bool areManySlow) =>
+        [
+            .. from entry in FindMeasured(DiskHealthRules.MayBeUnhealthy)
+            where !IsStoredHang(entry.Io)
+            let isComparable = !areManySlow && _medians.Value.ContainsKey(GetSizeClass(entry.Disk))
+            let peers = isComparable || DiskHealthRules.IsVerySlow(entry.Io) ? FindPeers(entry.Disk) : null
+            let health = DiskHealthRules.Decide(entry.Io, peers, _snapshot.DiskIo.IsFinal)
+            where health < DiskHealth.Ok
+            let disk = new DiskReading(entry.Disk.Id, entry.Host.Host, entry.Disk.Path, entry.Host.Idc, "", false)
+            select new UnhealthyDisk(disk with { Readonly = entry.Disk.IsReadonly }, health),
+        ];
 
     private Dictionary<int, IoWindow> FindMedians() =>
         FindMeasured(io => io.Last is not null)

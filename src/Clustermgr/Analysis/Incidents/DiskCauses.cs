@@ -40,8 +40,24 @@ internal static class DiskCauses
         (
             analysis.Holds(ConditionKind.ClientsSlow)
             || analysis.Snapshot.CanaryTries.Any(tries => tries.Put.Latency.IsSlow || tries.Get.Latency.IsSlow)
-        ) == slowsClients
-            ? Find(analysis, DiskHealth.Slow, Messages.DiskSlow, Retire)
+        ) != slowsClients
+            ? []
+        : analysis.Storage.Health.AreManySlow ? FindManySlow(analysis.Storage.Health)
+        : Find(analysis, DiskHealth.Slow, Messages.DiskSlow, Retire);
+
+    private static IEnumerable<Fault> FindManySlow(DiskHealths health) =>
+        health.Get(DiskHealth.Slow).Select(disk => disk.HostName).Distinct().ToImmutableArray() is [var first, ..] hosts
+            ?
+            [
+                new(
+                    AndOthers(Messages.ManyDisksSlow(first), hosts.Length),
+                    new RemediationStep(RemediationAction.CheckController, hosts)
+                )
+                {
+                    Never = Messages.NeverDropManySlowDisks,
+                    FixedWhen = Messages.FixedDisksFast,
+                },
+            ]
             : [];
 
     public static IEnumerable<Fault> FindFailingShards(ImmutableArray<FailingShards> failing)

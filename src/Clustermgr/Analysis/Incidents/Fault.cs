@@ -27,6 +27,9 @@ internal sealed record Fault(Message What, params ImmutableArray<RemediationStep
     /// <summary>Replaces <see cref="Cause.Never"/>; null to keep it.</summary>
     public Message? Never { get; init; }
 
+    /// <summary>Replaces <see cref="Cause.FixedWhen"/>; null to keep it.</summary>
+    public Message? FixedWhen { get; init; }
+
     public bool IsOver { get; init; }
 
     /// <summary>A sentence that qualifies the diagnosis, such as the age of its evidence.</summary>

@@ -200,7 +200,7 @@ public static class IncidentFinder
                 && clients.Writes?.Obstacle is WriteObstacle.Hosts or WriteObstacle.Volumes
                 && cause.Page == PageKind.HostsDown
                     ? Messages.ThenWritesResume(cause.FixedWhen)
-                : cause.FixedWhen,
+                : fault.FixedWhen ?? cause.FixedWhen,
             GetBegin(analysis, explained, fault.DownSince)
         )
         {
