@@ -20,6 +20,9 @@ namespace Clustermgr.Sources;
 [JsonConverter(typeof(NeverSerialized))]
 public sealed record ClusterSnapshot
 {
+    /// <summary>An access service splits an object into blobs of this size, by default.</summary>
+    private const int BlobBytes = 4 << 20;
+
     public required string Cluster { get; init; }
 
     /// <summary>When the newest response was applied. All times in a snapshot use a monotonic clock.</summary>
@@ -118,15 +121,24 @@ public sealed record ClusterSnapshot
 
     /// <summary>By the counters of the blobnodes; null if none has been read twice. An access service counts requests,
     /// and a large one has hundreds of blobs.</summary>
-    public double? StoredBlobsPerSecond => SumBlobs(activity => activity.ShardsPerSecond);
+    public double? StoredBlobsPerSecond => SumBlobs((activity, mode) => activity.Shards.Peak / mode.Units);
 
-    /// <summary>The same for the interval before the newest one.</summary>
-    public double? EarlierBlobsPerSecond => SumBlobs(activity => activity.Rates?.Previous);
+    /// <summary>The same without repairs, drops and balancing, where a blobnode tells them apart. It counts bytes for
+    /// that, so a small blob is a fraction of one.</summary>
+    public double? ClientBlobsPerSecond =>
+        SumBlobs(
+            (activity, mode) =>
+                (activity.ClientBytes?.Peak * mode.DataShare / BlobBytes) ?? activity.Shards.Peak / mode.Units
+        );
 
-    private double? SumBlobs(Func<BlobnodeActivity, double?> shards) =>
-        DiskIo.Shards.Values.Any(host => host.Activity?.Rates is not null)
-            ? DiskIo.Shards.Values.Sum(host => host.Activity is { } activity ? shards(activity) : null)
-                / WidestCodeMode?.Units
+    /// <summary>The blobs of the interval before the newest one, on the blobnodes to which clients wrote
+    /// then.</summary>
+    public double? EarlierBlobsPerSecond =>
+        SumBlobs((activity, mode) => activity.ClientBytes?.Previous is 0 ? 0 : activity.Shards.Previous / mode.Units);
+
+    private double? SumBlobs(Func<BlobnodeActivity, CodeMode, double?> blobs) =>
+        WidestCodeMode is { } mode && DiskIo.Shards.Values.Any(host => host.Activity?.Shards.Last is not null)
+            ? DiskIo.Shards.Values.Sum(host => host.Activity is { } activity ? blobs(activity, mode) : null)
             : null;
 
     /// <summary>Shardnode disks are numbered separately, so their IDs can collide with those of blobnode

@@ -4,6 +4,9 @@ namespace ClustermgrSimulator.Access;
 /// they are read, by the state of the cluster at that moment.</summary>
 internal sealed class ClientTraffic(SimulationState state)
 {
+    private const int SmallBlobBytes = 16 << 10,
+        FullBlobBytes = 4 << 20;
+
     private readonly Dictionary<string, Counters> _processes = [];
     private readonly Dictionary<string, Clients> _clients = [];
 
@@ -22,6 +25,9 @@ internal sealed class ClientTraffic(SimulationState state)
 
     /// <summary>The time that the blobnodes need to store a blob.</summary>
     public double MillisecondsPerBlob { get; set; } = 8;
+
+    /// <summary>The shards that repairs, drops and balancing write to each blobnode in a second.</summary>
+    public double BackgroundShardsPerSecond { get; set; }
 
     public SentRequests Total { get; private set; }
 
@@ -151,7 +157,8 @@ internal sealed class ClientTraffic(SimulationState state)
     public string ListShardMetrics(SimulatedService blobnode, IEnumerable<Disk> disks)
     {
         var counters = Find(blobnode.Host);
-        var writes = 10 * BlobsPerWrite * (state.Now - counters.At).TotalSeconds;
+        var seconds = (state.Now - counters.At).TotalSeconds;
+        var (writes, background) = (10 * BlobsPerWrite * seconds, BackgroundShardsPerSecond * seconds);
         counters.StartedAt = state.FindBlobnode(blobnode)?.StartedAt ?? DateTimeOffset.UnixEpoch;
         counters.At = state.Now;
         var api = state.Options.Has(Difference.ShardApiWithoutVerb) ? "blobnode.shard" : "blobnode.shard.put";
@@ -172,8 +179,20 @@ internal sealed class ClientTraffic(SimulationState state)
                 writes
             );
             counters.Respond(api, 604, blobnode.Fault == ProcessFault.Overloaded ? writes : 0);
+            CountBytes(
+                state.Options.Has(Difference.WritesHaveOwnIoType) ? "write" : "normal",
+                writes * (BlobsPerWrite > 1 ? FullBlobBytes : SmallBlobBytes)
+            );
         }
+        counters.Respond(api, 200, background);
+        CountBytes("background", background * SmallBlobBytes);
         return counters.Format();
+
+        void CountBytes(string type, double ofBlobs) =>
+            counters.Add(
+                $"blobstore_blobnode_network{{api=\"put\",io_type=\"{type}\"}}",
+                state.Options.Has(Difference.BytesByIoType) ? ofBlobs / state.Options.DataUnits : 0
+            );
     }
 
     /// <summary>Writes can wait for hung metadata without limit, so no response is counted.</summary>

@@ -89,11 +89,23 @@ public sealed class LatencyTests
     }
 
     [Theory]
-    [InlineData(0), InlineData(7), InlineData(16), InlineData(28)]
-    public void BatchesOfLargeObjectsAreNeverSlow(int phase)
+    [InlineData(ServerVersion.V36, "0 latency 2000", true)]
+    [InlineData(ServerVersion.Master, "0 latency 2000", true)]
+    [InlineData(ServerVersion.V36, "0 blobs 256 missing 0", false)]
+    [InlineData(ServerVersion.Master, "0 blobs 256 missing 0", false)]
+    public void TheShardsOfARepairDoNotCountForTheSizeOfWrites(ServerVersion version, string step, bool isSlow)
+    {
+        using var run = new MeasuredRun($"{step}; 0 background 1000", new() { Version = version });
+
+        Assert.Equal(isSlow, run.PlayUntil(150).Exporter.Analysis.Diagnosis.Holds(ConditionKind.ClientsSlow));
+    }
+
+    [Theory]
+    [InlineData(0, 0), InlineData(7, 1000), InlineData(16, 0), InlineData(28, 1000)]
+    public void BatchesOfLargeObjectsAreNeverSlow(int phase, int background)
     {
         using var run = new MeasuredRun(
-            "0 traffic 0; 0 blobs 16 missing 0; 0 latency 1500; "
+            $"0 traffic 0; 0 blobs 16 missing 0; 0 latency 1500; 0 background {background}; "
                 + $"{90 + phase} traffic 10; {140 + phase} traffic 0; {210 + phase} traffic 10"
         );
 

@@ -271,6 +271,9 @@ internal static class IncidentSteps
                 cluster.State.Access.Traffic.BlobsPerWrite = (int)Integer(perWrite);
                 cluster.State.Access.Traffic.MissedShare = Number(percent) / 100;
                 break;
+            case ["background", var shardsPerSecond]:
+                cluster.State.Access.Traffic.BackgroundShardsPerSecond = Number(shardsPerSecond);
+                break;
             case ["latency", var milliseconds]:
                 cluster.State.Access.Traffic.MillisecondsPerBlob = Number(milliseconds);
                 break;

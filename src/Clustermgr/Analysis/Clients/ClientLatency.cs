@@ -71,7 +71,7 @@ public sealed record ClientLatency
                     newest.At,
                     Total,
                     onBlobnodes,
-                    seconds * snapshot.StoredBlobsPerSecond,
+                    seconds * snapshot.ClientBlobsPerSecond,
                     seconds * snapshot.EarlierBlobsPerSecond
                 ),
             ],

@@ -38,7 +38,7 @@ internal static class IncompleteWrites
         }
         if (
             snapshot.DiskIo.Shards.Count > 0
-            && snapshot.DiskIo.Shards.Values.All(host => host.Activity?.ShardsPerSecond is null)
+            && snapshot.DiskIo.Shards.Values.All(host => host.Activity?.Shards.Peak is null)
         )
         {
             return [kind.Unknown]; // until the second sample, large objects would look like many repairs

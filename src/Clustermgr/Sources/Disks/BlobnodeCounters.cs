@@ -5,6 +5,10 @@ public sealed record BlobnodeCounters(Dictionary<ulong, DiskCounters> Disks, Req
 {
     public long StoredShards { get; init; }
 
+    /// <summary>The bytes of the shards that clients have written, as opposed to repairs, drops and balancing. Null
+    /// before v3.6.0, and until the first write.</summary>
+    public long? ClientBytes { get; init; }
+
     /// <inheritdoc cref="HeldBackDisks"/>
     public int HeldBackDisks { get; init; }
 

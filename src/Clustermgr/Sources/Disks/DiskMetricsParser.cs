@@ -28,6 +28,7 @@ public static class DiskMetricsParser
     {
         var disks = new Dictionary<ulong, DiskCounters>();
         var (shards, errors, stored, startedAt, heldBack) = (default(RequestCount), 0L, 0L, 0.0, 0);
+        long? clientBytes = null;
         await ReadAsync(
             body,
             MaxBytes,
@@ -50,6 +51,15 @@ public static class DiskMetricsParser
                 {
                     heldBack = (int)Math.Min(FindValue(line) ?? 0, MaxDisks);
                 }
+                if (
+                    line.StartsWith("blobstore_blobnode_network{"u8)
+                    && FindLabel(line, "api=\""u8).SequenceEqual("put"u8)
+                )
+                {
+                    // The type of clients is "normal" on v3.6.0, and "write" on master.
+                    var isOfClients = !FindLabel(line, "io_type=\""u8).SequenceEqual("background"u8);
+                    clientBytes = (clientBytes ?? 0) + (isOfClients ? (long)(FindValue(line) ?? 0) : 0);
+                }
                 if (disks.Count > MaxDisks)
                 {
                     throw new InvalidDataException("the response has too many disks");
@@ -64,6 +74,7 @@ public static class DiskMetricsParser
         return new(disks, shards, errors)
         {
             StoredShards = stored,
+            ClientBytes = clientBytes,
             StartedAt = startedAt,
             HeldBackDisks = heldBack,
         };
