@@ -126,7 +126,12 @@ public static class ContentActions
 
                     state
                         .Inventory.Disks.FindAll(disk => disk.Host.Url == service.Host)
-                        .ForEach(disk => disk.Device.Restart(state.Options));
+                        .ForEach(disk =>
+                            disk.Device.Restart(
+                                state.Options.Has(Difference.StoredBadShards)
+                                    && state.Scheduler.IsEnabled("data_inspect")
+                            )
+                        );
                     state.Heartbeats.Begin(service.Host);
                     state.Work.Restart(service.Host);
                 });

@@ -20,7 +20,11 @@ public static class KnownDamage
                     host.Host,
                     Io: new DiskIo(disk.Id, now)
                     {
-                        Damage = new(known.BadShards!.Value, known.DamagedVolumes ?? [], now),
+                        Damage = new(known.BadShards!.Value, known.DamagedVolumes ?? [], now)
+                        {
+                            // Whichever process the command meets, its count may be one that a restart has emptied.
+                            KeptByProcess = double.NegativeInfinity,
+                        },
                     }
                 );
             state.Apply(before =>

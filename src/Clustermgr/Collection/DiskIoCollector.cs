@@ -4,6 +4,7 @@ using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
+using Clustermgr.Sources.Switches;
 using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;
@@ -28,6 +29,9 @@ public sealed class DiskIoCollector(
     private readonly ConcurrentDictionary<ulong, Dictionary<ShardId, bool>> _deleted = [];
 
     private DiskIoRecords Records => state.Snapshot.DiskIo;
+
+    private bool IsInspectionOn =>
+        state.Snapshot.Switches.Any(entry => entry is { Key: TaskSwitches.DataInspect, LastKnown.Raw: "true" });
 
     private IEnumerable<string> RespondingHosts =>
         from host in state.Snapshot.Hosts.All
@@ -170,6 +174,7 @@ public sealed class DiskIoCollector(
             if (disk.BadShards > 0 || WasDamaged(id))
             {
                 disk.StoredBadShards = await client.CountBadShardsAsync(new(host), id, ct);
+                (disk.IsInspectionOn, disk.StartedAt) = (IsInspectionOn, counters!.StartedAt);
             }
         }
         if (

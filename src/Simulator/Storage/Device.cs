@@ -64,10 +64,10 @@ internal sealed class Device
         UsualMilliseconds = milliseconds;
     }
 
-    public void Restart(SimulatorOptions options)
+    public void Restart(bool keepsBadShards)
     {
         (_countedAt, _operations, _milliseconds) = (null, 0, 0);
-        Inspection.Restart(options);
+        Inspection.Restart(keepsBadShards);
     }
 
     public void WriteMetrics(StringBuilder text, string diskLabels, string host, DateTimeOffset now)

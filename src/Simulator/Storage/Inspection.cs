@@ -26,10 +26,10 @@ internal sealed class Inspection
     /// <summary>Reads of clients find bad shards, or the blobnode rebuilds them, without an inspection.</summary>
     public void Track(int damaged) => Damaged = damaged;
 
-    public void Restart(SimulatorOptions options)
+    public void Restart(bool keepsBadShards)
     {
         _inspected = Damaged;
-        if (!options.Has(Difference.StoredBadShards))
+        if (!keepsBadShards)
         {
             Reset();
         }

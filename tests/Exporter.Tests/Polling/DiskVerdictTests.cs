@@ -289,6 +289,36 @@ public sealed class DiskVerdictTests : SimulatedPolling
         }
     }
 
+    [Theory]
+    [InlineData("switch data_inspect true", true)]
+    [InlineData("inspect 5 tracked 3", true)]
+    [InlineData("disk 5 repaired", false)]
+    public void ACountThatARestartHasEmptiedWhileDataInspectWasOffStays(string then, bool stays)
+    {
+        Start(new() { Version = ServerVersion.Master }, prepare: cluster => cluster.SetSwitch("data_inspect", "false"));
+        Play("inspect 5 tracked 30", seconds: 40);
+
+        Play("host 2 off", seconds: 5);
+        Play("host 2 on", seconds: 40);
+        Play(then, seconds: 70);
+
+        Assert.Equal(
+            stays ? ["Disk 5 has 30 bad shards"] : [],
+            Analysis.Diagnosis.FindHolding(ConditionKind.DiskCorrupt).Select(found => found.Text.Split(':')[0])
+        );
+    }
+
+    [Fact]
+    public void ShardsThatAreRebuiltOnceDataInspectIsOnClearTheDisk()
+    {
+        Start(new() { Version = ServerVersion.Master }, prepare: cluster => cluster.SetSwitch("data_inspect", "false"));
+        Play("inspect 5 tracked 30", seconds: 40);
+
+        Play("switch data_inspect true; inspect 5 tracked 0", seconds: 40);
+
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.DiskCorrupt));
+    }
+
     private string ForSixDisksOfAVolume(string result) =>
         string.Join(';', Cluster.GetDisksOfVolume(1).Take(6).Select(disk => $"inspect {disk} {result}"));
 

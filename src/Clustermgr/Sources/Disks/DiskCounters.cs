@@ -16,9 +16,14 @@ public sealed class DiskCounters
     /// these.</summary>
     public long BadShardsOfUnits { get; set; }
 
-    /// <summary>The current number of bad shards, from a blobnode that keeps it across restarts; otherwise
-    /// null.</summary>
+    /// <summary>The current number of bad shards, from a blobnode that lists them; otherwise null.</summary>
     public long? StoredBadShards { get; set; }
+
+    /// <summary>Whether the switch data_inspect is on. Only then does that list outlast a restart.</summary>
+    public bool IsInspectionOn { get; set; }
+
+    /// <inheritdoc cref="BlobnodeCounters.StartedAt"/>
+    public double StartedAt { get; set; }
 
     /// <summary>The volumes of the bad shards; empty if the blobnode does not name them.</summary>
     public HashSet<uint> DamagedVolumes { get; } = [];

@@ -1,14 +1,21 @@
 namespace Clustermgr.Sources.Disks;
 
-/// <summary>The bad shards of a disk. Before December 2026, a blobnode forgets them when it restarts or begins a new
-/// inspection, so the highest count that it has reported stays.</summary>
+/// <summary>The bad shards of a disk. A blobnode can forget them when it restarts or begins a new inspection. The
+/// highest count that it has reported then stays.</summary>
 /// <param name="Volumes">The volumes of the bad shards; empty if the blobnode does not name them.</param>
 public sealed record DiskDamage(long BadShards, ImmutableHashSet<uint> Volumes, DateTimeOffset ReportedAt)
 {
     public static readonly TimeSpan Retention = TimeSpan.FromDays(7);
 
+    /// <summary>The start time that one process reports moves with its clock.</summary>
+    private const double StartJitterSeconds = 2;
+
     /// <summary>When the disk was created, by the first list of disks after the report; null until then.</summary>
     public DateTimeOffset? DiskCreatedAt { get; init; }
+
+    /// <summary>The start time of the blobnode that had this count only in memory, as master does while data_inspect is
+    /// off. Null if the count outlasts a restart, or if the version never keeps it.</summary>
+    public double? KeptByProcess { get; init; }
 
     /// <summary>Consecutive samples in which a finished inspection had found nothing.</summary>
     internal int CleanSamples { get; private init; }
@@ -17,9 +24,18 @@ public sealed record DiskDamage(long BadShards, ImmutableHashSet<uint> Volumes, 
     {
         if (counters.StoredBadShards is { } stored)
         {
-            return stored == 0
-                ? null
-                : new(stored, [.. counters.DamagedVolumes], at) { DiskCreatedAt = known?.DiskCreatedAt };
+            var isForgotten =
+                stored < known?.BadShards
+                && known.KeptByProcess is { } start
+                && Math.Abs(counters.StartedAt - start) > StartJitterSeconds
+                && at - known.ReportedAt <= Retention;
+            return isForgotten ? known! with { Volumes = known.Volumes.Union(counters.DamagedVolumes) }
+                : stored == 0 ? null
+                : new(stored, [.. counters.DamagedVolumes], at)
+                {
+                    DiskCreatedAt = known?.DiskCreatedAt,
+                    KeptByProcess = counters.IsInspectionOn ? null : counters.StartedAt,
+                };
         }
         if (known is null || at - known.ReportedAt > Retention)
         {
@@ -37,6 +53,7 @@ public sealed record DiskDamage(long BadShards, ImmutableHashSet<uint> Volumes, 
             )
             {
                 DiskCreatedAt = known.DiskCreatedAt,
+                KeptByProcess = known.KeptByProcess,
                 CleanSamples = clean,
             };
     }

@@ -9,6 +9,8 @@ public static class TaskSwitches
     /// <summary>The CubeFS documentation up to v3.5.3 names this key, but only volume_inspect has an effect.</summary>
     public const string Misspelled = "vol_inspect";
 
+    public const string DataInspect = "data_inspect";
+
     // Stryker disable all: mutating static data would rerun every test for every entry
     public static readonly ImmutableArray<string> Keys =
     [
@@ -18,7 +20,7 @@ public static class TaskSwitches
         "blob_delete",
         "shard_repair",
         "volume_inspect",
-        "data_inspect",
+        DataInspect,
         "shard_disk_repair",
         "shard_node_blob_delete",
         "shard_node_slice_repair",
