@@ -113,6 +113,8 @@ public static class ContentActions
                 var changed = services.FindAll(service =>
                     (service.Online || service.Fault == ProcessFault.Hung) != online && which(service)
                 );
+                var keepsBadShards =
+                    state.Options.Has(Difference.StoredBadShards) && state.Scheduler.IsEnabled("data_inspect");
                 changed.ForEach(service =>
                 {
                     services[services.IndexOf(service)] = service with
@@ -126,12 +128,7 @@ public static class ContentActions
 
                     state
                         .Inventory.Disks.FindAll(disk => disk.Host.Url == service.Host)
-                        .ForEach(disk =>
-                            disk.Device.Restart(
-                                state.Options.Has(Difference.StoredBadShards)
-                                    && state.Scheduler.IsEnabled("data_inspect")
-                            )
-                        );
+                        .ForEach(disk => disk.Restart(keepsBadShards, state.Now));
                     state.Heartbeats.Begin(service.Host);
                     state.Work.Restart(service.Host);
                 });

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Disks;
 using Clustermgr.Collection;
 using Clustermgr.Sources.Disks;
 
@@ -7,7 +8,8 @@ public static class KnownDamage
 {
     extension(ClusterState state)
     {
-        /// <summary>Adds the bad shards that a running exporter remembers, and their blobnode may not.</summary>
+        /// <summary>Adds the bad shards and the failed disks that a running exporter remembers, and their blobnode may
+        /// not.</summary>
         public void AdoptDamage(ExporterKnowledge? exporter)
         {
             var damaged =
@@ -27,10 +29,24 @@ public static class KnownDamage
                         },
                     }
                 );
+            var failed =
+                from entry in state.Snapshot.ReadOnlyDisks
+                where exporter?.Disks?.GetValueOrDefault($"{entry.Disk.Id}")?.Health == DiskHealth.Failed
+                select new DiskReading(
+                    entry.Disk.Id,
+                    entry.Host.Host,
+                    entry.Disk.Path,
+                    entry.Host.Idc,
+                    "",
+                    Readonly: true
+                );
             state.Apply(before =>
                 before with
                 {
-                    DiskIo = damaged.Aggregate(before.DiskIo, (records, disk) => records.Adopt(disk.Host, disk.Io)),
+                    DiskIo = damaged.Aggregate(before.DiskIo, (records, disk) => records.Adopt(disk.Host, disk.Io)) with
+                    {
+                        Untested = [.. failed],
+                    },
                 }
             );
         }

@@ -205,16 +205,33 @@ public sealed class DiskIoCollector(
     )
     {
         var (known, count) = (records.HeldBack.GetValueOrDefault(host), counters.HeldBackDisks);
-        if (count == 0)
+        List<DiskReading> failed =
+        [
+            .. records.Untested.Where(disk => disk.Host == host).Concat(known?.Identified ?? []),
+        ];
+        if (count == 0 && known is null && failed.Count == 0)
         {
-            return known is null ? records : records with { HeldBack = records.HeldBack.Remove(host) };
+            return records;
         }
+
+        ImmutableArray<DiskReading>? listed =
+            count + failed.Count > 0 && await disks.ListInUseAsync(host, ct) is { } rows
+                ? [.. rows.Select(row => row.Disk)]
+                : null;
         var held =
-            await disks.ListInUseAsync(host, ct) is { } listed
-                ? HeldBackDisks.Create(host, count, [.. listed.Select(row => row.Disk)])
+            count == 0 ? null
+            : listed is { } inUse ? HeldBackDisks.Create(host, count, inUse)
             : known?.Count == count ? known
             : new(host, count, []);
-        return records with { HeldBack = records.HeldBack.SetItem(host, held) };
+        failed.RemoveAll(disk =>
+            listed?.Any(now => now.Id == disk.Id && now.Readonly) is false
+            || held?.Identified.Any(now => now.Id == disk.Id) is true
+        );
+        return records with
+        {
+            HeldBack = held is null ? records.HeldBack.Remove(host) : records.HeldBack.SetItem(host, held),
+            Untested = [.. records.Untested.Where(disk => disk.Host != host), .. failed],
+        };
     }
 
     /// <summary>Up to v3.6.0, a shard that is deleted while the inspection reads it appears with a wrong checksum. So

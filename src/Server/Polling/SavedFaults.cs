@@ -20,6 +20,8 @@ namespace ClustermgrExporter.Polling;
 /// <param name="Retired">The addresses of the polled members that were removed and stopped.</param>
 /// <param name="Unread">The requests that fail. Their last attempt is left out, because it changes with each poll.
 /// </param>
+/// <param name="HeldBack">The disks that are or were held back, and are still read-only; null if there are
+/// none.</param>
 internal sealed record SavedFaults(
     string Cluster,
     ImmutableArray<SavedDisk> Disks,
@@ -35,7 +37,8 @@ internal sealed record SavedFaults(
     DateTimeOffset? BlobLostAt = null,
     ImmutableDictionary<string, DateTimeOffset>? HostsDownSince = null,
     string[]? Retired = null,
-    UnreadSource[]? Unread = null
+    UnreadSource[]? Unread = null,
+    SavedHeldBack[]? HeldBack = null
 )
 {
     /// <summary>Older faults may have paged and ended under another version, as after a rollback.</summary>
@@ -131,7 +134,8 @@ internal sealed record SavedFaults(
                     Since = snapshot.ToWallClock(source.Since),
                     At = null,
                 },
-            ]
+            ],
+            SavedHeldBack.From(snapshot)
         );
     }
 
@@ -173,7 +177,16 @@ internal sealed record SavedFaults(
                                 Damage = disk.Damage,
                             }
                         )
-                    ),
+                    ) with
+                {
+                    // The first sample of a blobnode shows which disks it still holds back.
+                    Untested =
+                    [
+                        .. from disk in HeldBack ?? []
+                        where start.Snapshot.Settings.MeasuresDisks
+                        select new DiskReading(disk.Id, disk.Host, disk.Path, disk.Idc, "", Readonly: true),
+                    ],
+                },
             },
             new()
             {
@@ -226,6 +239,21 @@ internal sealed record SavedDisk(
             Stalls = [.. Stalls.Select(stall => stall with { Since = stall.Since + offset })],
             Damage = Damage is null ? null : Damage with { ReportedAt = Damage.ReportedAt + offset },
         };
+}
+
+internal sealed record SavedHeldBack(string Host, ulong Id, string Path, string Idc)
+{
+    public static SavedHeldBack[]? From(ClusterSnapshot snapshot) =>
+        snapshot
+            .DiskIo.HeldBack.Values.SelectMany(held => held.Identified)
+            .Concat(snapshot.DiskIo.Untested)
+            .Where(disk => !snapshot.Disks.HasLeftService(disk.Id))
+            .Select(disk => new SavedHeldBack(disk.Host, disk.Id, disk.Path, disk.Idc))
+            .OrderBy(disk => disk.Id)
+            .ToArray()
+            is [_, ..] disks
+            ? disks
+            : null;
 }
 
 internal sealed record SavedRequests(DateTimeOffset At, long Writes, long FailedWrites, long Reads, long FailedReads)

@@ -22,6 +22,9 @@ public enum DiskFault
 
     /// <summary>The metadata hangs: no write succeeds, and none is in flight in an IO pool.</summary>
     Stuck,
+
+    /// <summary>The disk is dead, but its blobnode has not used it since it started.</summary>
+    Unnoticed,
 }
 
 /// <summary>The I/O counters of one disk, as its blobnode exposes them in /metrics.</summary>
@@ -44,7 +47,7 @@ internal sealed class Device
             DiskFault.Hung => (0, 0, 1),
             DiskFault.Slow => (3, 300, 1),
             DiskFault.Busy => (100, 150, 2),
-            DiskFault.Failing or DiskFault.Idle or DiskFault.Stuck => (0, 0, 0),
+            DiskFault.Failing or DiskFault.Idle or DiskFault.Stuck or DiskFault.Unnoticed => (0, 0, 0),
             _ => (10, UsualMilliseconds, 0),
         };
 

@@ -40,7 +40,7 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
         && Host is { SilentSince: null, IsBlocked: false }
         && UnmountedAt is null
         && !IsHeldBack
-        && Device.Fault is not (DiskFault.Hung or DiskFault.Damaged or DiskFault.Stuck);
+        && Device.Fault is not (DiskFault.Hung or DiskFault.Damaged or DiskFault.Stuck or DiskFault.Unnoticed);
 
     /// <summary>When the disk was unmounted; null while mounted. An unmounted disk stays normal, but its heartbeat
     /// expires.</summary>
@@ -55,6 +55,17 @@ internal sealed class Disk(uint id, uint nodeId, Blobnode host, string path, lon
     public long UsedChunks => Math.Min(MaxChunks, Used / DiskInventory.ChunkSize);
     public long FreeChunks => MaxChunks - UsedChunks;
     public DateTimeOffset CreatedAt { get; init; }
+
+    /// <summary>A blobnode lists its held-back disks only in memory.</summary>
+    public void Restart(bool keepsBadShards, DateTimeOffset now)
+    {
+        if (IsHeldBack)
+        {
+            IsHeldBack = false;
+            Device.SetFault(DiskFault.Unnoticed, now);
+        }
+        Device.Restart(keepsBadShards);
+    }
 }
 
 /// <summary>One blobnode process and the schedule of its heartbeats.</summary>

@@ -136,6 +136,82 @@ public sealed class HeldBackDiskTests : SimulatedPolling
         Assert.Contains("may be pulled", admin.Screen, StringComparison.Ordinal);
     }
 
+    [Theory, InlineData("writable"), InlineData("broken"), InlineData("dropped")]
+    public void ADiskThatItsRestartedBlobnodeHasForgottenStaysLostUntilItIsDecided(string end)
+    {
+        BreakThree();
+        Play($"io {_disks[3]} failing", seconds: 60);
+
+        Restart(Cluster, Analysis.Snapshot.HostChunks!.FindHost(_disks[3])!);
+        Polled.Run(120);
+
+        Assert.Contains(_disks[3], Risk.Disks.Keys);
+        Assert.DoesNotContain(DiskPages, page => page.Key.Disk == $"{_disks[3]}");
+        Assert.Contains(
+            "then mark the disk broken, or make it writable",
+            Analysis.Describe(Assert.Single(Analysis.Diagnosis.FindHolding(ConditionKind.DiskUntested))),
+            StringComparison.Ordinal
+        );
+
+        Cluster.SetDiskReadonly(_disks[3], value: end != "writable");
+        Play($"disk {_disks[3]} {(end == "writable" ? "normal" : end)}", seconds: 70);
+
+        Assert.False(Analysis.Diagnosis.Holds(ConditionKind.DiskUntested));
+        Assert.Equal(end == "broken", Risk.Disks.ContainsKey(_disks[3]));
+    }
+
+    [Fact]
+    public void AnUnidentifiedDiskIsForgottenWithItsBlobnodesRestart()
+    {
+        BreakThree();
+        Play($"disk {GetNeighbors(_disks[3])[0]} readonly; io {_disks[3]} failing", seconds: 60);
+
+        Restart(Cluster, Analysis.Snapshot.HostChunks!.FindHost(_disks[3])!);
+        Polled.Run(60);
+
+        Assert.Equal(_disks[..3].Select(disk => (ulong)disk).Order(), Risk.Disks.Keys.Order());
+    }
+
+    [Fact]
+    public void AHeldBackDiskIsRememberedIfTheExporterRestartsTogetherWithItsBlobnode()
+    {
+        BreakThree();
+        Play($"io {_disks[3]} failing", seconds: 60);
+
+        var saved = JsonSerializer.Serialize(new(1, [SavedFaults.From(Analysis)]), FaultJson.Default.FaultDocument);
+        var restored = JsonSerializer
+            .Deserialize(saved, FaultJson.Default.FaultDocument)!
+            .Clusters[0]
+            .Restore(new(Analysis.Snapshot with { DiskIo = DiskIoRecords.None }));
+
+        Assert.Equal(
+            $"{_disks[3]}",
+            Assert.Single(restored.Diagnosis.FindHolding(ConditionKind.DiskUntested)).Subject.Disk
+        );
+    }
+
+    [Fact]
+    public void DiskBrokenAcceptsADiskThatOnlyTheExporterRemembersAsFailed()
+    {
+        using var admin = new AdminCliFixture(Master with { FirstLeader = 1 });
+        var disks = admin.Cluster.GetDisksOfVolume(1);
+        admin.StartExporter();
+        admin.Break(
+            string.Join(';', disks.Take(4).Select((disk, i) => i < 3 ? $"disk {disk} broken" : $"io {disk} failing"))
+        );
+        admin.Pass(70);
+        Restart(admin.Cluster, admin.Exporter!.Analysis.Snapshot.HostChunks!.FindHost(disks[3])!);
+        admin.Pass(40);
+
+        Assert.True(admin.Run($"disk broken {disks[3]} --yes").Exit == 0, admin.Screen);
+    }
+
+    private static void Restart(SimulatedCluster cluster, string blobnode)
+    {
+        cluster.KillBlobnode(blobnode);
+        cluster.StartBlobnode(blobnode);
+    }
+
     private void BreakThree()
     {
         Start(Master);

@@ -38,6 +38,9 @@
 - alert: ClustermgrDiskSlow
   for: 300s
   keep_firing_for: 300s
+- alert: ClustermgrDiskUntested
+  for: 120s
+  keep_firing_for: 0s
 - alert: ClustermgrDisksSilent
   for: 3600s
   keep_firing_for: 360s

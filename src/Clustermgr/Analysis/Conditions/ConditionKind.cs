@@ -95,6 +95,7 @@ public sealed class ConditionKind
     public static readonly ConditionKind DiskHung = new();
     public static readonly ConditionKind DiskSuspect = new() { IsFindingWithoutAlert = true };
     public static readonly ConditionKind DiskCorrupt = new(ticket: new("0s", KeepFiringFor: "5m", Command: ShowDisk));
+    public static readonly ConditionKind DiskUntested = new(ticket: new("2m", Command: ShowDisk));
     public static readonly ConditionKind DiskSlow = new(ticket: new("5m", KeepFiringFor: "5m"));
 
     /// <summary>Keeps the incident of a failed disk open until the repair has finished.</summary>

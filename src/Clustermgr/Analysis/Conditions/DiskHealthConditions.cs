@@ -66,6 +66,18 @@ internal static class DiskHealthConditions
                     .Take(Thresholds.MaxDiskRows)
                     .Select(disk => About(disk, health.GetDamage(disk)!))
             ),
+            .. ConditionKind.DiskUntested.DecideEach(
+                isKnown: true,
+                from found in health.Unhealthy
+                where found.IsUntested
+                let disk = found.Disk
+                select new Finding(
+                    new(Host: disk.Host, Idc: disk.Idc, Disk: $"{disk.Id}"),
+                    $"Disk {disk.Id} failed before its blobnode restarted.",
+                    $"Test {disk.Path} on {disk.Host}, then mark the disk broken, or make it writable.",
+                    "Until then, its units count as lost."
+                )
+            ),
             .. ConditionKind.DiskSlow.DecideEach(
                 isKnown: true,
                 health

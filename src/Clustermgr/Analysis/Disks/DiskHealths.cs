@@ -36,9 +36,14 @@ public sealed class DiskHealths
             orderby held.Host
             select left,
         ];
-        var failing = _heldBack
-            .Where(held => held.AreIdentified)
-            .SelectMany(held => held.Candidates, (_, disk) => new UnhealthyDisk(disk, DiskHealth.Failed));
+        var failing = _heldBack.SelectMany(
+            held => held.Identified,
+            (_, disk) => new UnhealthyDisk(disk, DiskHealth.Failed)
+        );
+        var untested =
+            from disk in snapshot.DiskIo.Untested
+            where !snapshot.Disks.HasLeftService(disk.Id) && IsInService(disk.Host)
+            select new UnhealthyDisk(disk, DiskHealth.Failed) { IsUntested = true };
         var measured = Judge(areManySlow: false);
         var slow = measured.FindAll(disk => disk.Health == DiskHealth.Slow);
         AreManySlow = slow.DistinctBy(disk => disk.Disk.Host).Count() > 2 && slow.Count > MaxSlowShare * CountActive();
@@ -46,6 +51,8 @@ public sealed class DiskHealths
         [
             .. reported
                 .Concat(failing)
+                .Concat(measured.Where(disk => disk.Health < DiskHealth.Corrupt))
+                .Concat(untested)
                 .Concat(AreManySlow ? Judge(areManySlow: true) : measured)
                 .DistinctBy(disk => disk.Disk.Id)
                 .OrderBy(disk => (disk.Health, disk.Disk.Id)),
@@ -107,8 +114,9 @@ public sealed class DiskHealths
                 )
             );
 
+    /// <summary>Leaves out the untested disks, which have a ticket instead of a page.</summary>
     public IEnumerable<DiskReading> Get(DiskHealth health) =>
-        Unhealthy.Where(disk => disk.Health == health).Select(disk => disk.Disk);
+        Unhealthy.Where(disk => disk.Health == health && !disk.IsUntested).Select(disk => disk.Disk);
 
     /// <summary>Whether the disk is, or may be, a failing one that its blobnode does not mark as broken yet.</summary>
     public bool MayBeHeldBack(ulong disk) => _heldBack.Any(held => held.Candidates.Any(other => other.Id == disk));

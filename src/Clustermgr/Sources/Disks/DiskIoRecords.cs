@@ -14,6 +14,10 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
     /// <summary>By the URL of their blobnode. An entry stays while the blobnode cannot be read.</summary>
     public ImmutableDictionary<string, HeldBackDisks> HeldBack { get; init; } = [];
 
+    /// <summary>The disks that were held back, and are only read-only now. A blobnode forgets their failure when it
+    /// restarts.</summary>
+    public ImmutableArray<DiskReading> Untested { get; init; } = [];
+
     /// <param name="kept">The records of disks that stay as they are.</param>
     public DiskIoRecords Add(string host, BlobnodeCounters counters, DateTimeOffset at, ImmutableArray<DiskIo> kept) =>
         Add(host, counters.Disks, at, kept) with

@@ -7,6 +7,8 @@ public sealed record HeldBackDisks(string Host, int Count, ImmutableArray<DiskRe
 {
     public bool AreIdentified => Candidates.Length == Count;
 
+    public ImmutableArray<DiskReading> Identified => AreIdentified ? Candidates : [];
+
     public string HostName => Host.Split("://")[^1];
 
     /// <param name="inService">The disks of the host that clustermgr lists as normal.</param>
