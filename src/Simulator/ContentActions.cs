@@ -23,6 +23,11 @@ public static class ContentActions
                 }
             });
 
+        public void SetShardnodeDisk(uint disk, SimulatedDiskStatus status) =>
+            cluster.Update(() =>
+                cluster.State.Inventory.ShardnodeDisks.Single(found => found.Id == disk).Status = status
+            );
+
         /// <summary>Sets a device fault. A failing disk is marked broken, unless it is being dropped: clustermgr
         /// rejects that.</summary>
         public void SetDiskFault(uint id, DiskFault fault) =>

@@ -71,19 +71,30 @@ public sealed class DiskCollector(ClusterCollector cluster)
         );
     }
 
+    /// <summary>A repair begins within seconds, and can end before the counts in /stat show the failure.</summary>
     private async Task CollectShardnodeDisksAsync(ReadRound round, CancellationToken ct)
     {
-        if (cluster.State.Analysis.Raft.Leader?.Reading?.Shardnodes?.Idcs.Any(idc => idc.Broken > 0) is true)
+        var snapshot = cluster.State.Snapshot;
+        if (
+            !snapshot.Members.Any(member => member.Reading?.Shardnodes is { Idcs.IsEmpty: false })
+            && snapshot.ShardnodeDisks.All.All(record => record.IsRepaired)
+        )
         {
-            await round.AskAsync(
-                client => client.ListShardnodeDisksAsync(DiskState.Broken, 0, ct),
-                (before, batch, _) => before with { BrokenShardnodeDisks = batch.Disks }
+            return;
+        }
+        List<(DiskReading, DiskState)> listed = [];
+        foreach (var state in ShardnodeDisks.States)
+        {
+            var (_, list) = await DiskListReader.ReadAsync(state, round, (client, from) =>
+                client.ListShardnodeDisksAsync(state, from, ct)
             );
+            if (list is null)
+            {
+                return;
+            }
+            listed.AddRange(list.Rows.Select(disk => (disk, state)));
         }
-        else if (!cluster.State.Snapshot.BrokenShardnodeDisks.IsEmpty)
-        {
-            cluster.State.Apply(before => before with { BrokenShardnodeDisks = [] });
-        }
+        cluster.State.Apply(before => before with { ShardnodeDisks = before.ShardnodeDisks.Apply(listed, before.At) });
     }
 
     private async Task CollectUnlockingAsync(ReadRound round, CancellationToken ct)

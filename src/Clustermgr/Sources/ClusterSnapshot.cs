@@ -141,9 +141,7 @@ public sealed record ClusterSnapshot
             ? DiskIo.Shards.Values.Sum(host => host.Activity is { } activity ? blobs(activity, mode) : null)
             : null;
 
-    /// <summary>Shardnode disks are numbered separately, so their IDs can collide with those of blobnode
-    /// disks.</summary>
-    public ImmutableArray<DiskReading> BrokenShardnodeDisks { get; init; } = [];
+    public ShardnodeDisks ShardnodeDisks { get; init; } = ShardnodeDisks.Unread;
 
     /// <summary>The IDs of volumes being unlocked, at most <see cref="Thresholds.MaxUnlockingVolumes"/>.</summary>
     public ImmutableArray<ulong> UnlockingVolumes { get; init; } = [];

@@ -23,7 +23,7 @@ internal static class SpaceStat
         var omitsEmpty = options.Has(Difference.Shardnodes);
         var disks =
             member.LastIndex == 0 ? []
-            : shardnodes ? inventory.ShardnodeDisks
+            : shardnodes ? inventory.ShardnodeDisks.FindAll(disk => disk.Status != SimulatedDiskStatus.Repaired)
             : inventory.Disks.FindAll(disk => !IsLeftOut(disk));
         var normal = disks.FindAll(disk => disk.Status == SimulatedDiskStatus.Normal);
         var available = normal.FindAll(disk => !disk.Readonly);

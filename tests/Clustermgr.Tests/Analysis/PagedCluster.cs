@@ -276,7 +276,13 @@ internal sealed class PagedCluster
             {
                 Scheduler = new() { Outcome = Outcome.Ok, LeaderAnswers = true },
             };
-        return snapshot with { DiskIo = counters, BrokenShardnodeDisks = [.. List("shardnode").Rows] };
+        return snapshot with
+        {
+            DiskIo = counters,
+            ShardnodeDisks = new([
+                .. List("shardnode").Rows.Select(disk => new DiskRecord(disk, DiskState.Broken, default)),
+            ]),
+        };
 
         DiskList List(string fault) => new(Now, [.. Disks.Where(disk => Has(fault, disk))], Truncated: false);
 

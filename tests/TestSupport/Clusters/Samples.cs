@@ -120,7 +120,7 @@ internal static class Samples
                 },
             ],
             UnlockingVolumes = [19],
-            BrokenShardnodeDisks = [Disk(7)],
+            ShardnodeDisks = new([new(Disk(7), DiskState.Broken, default)]),
             VolumeScan = Scanned,
             HostChunks = Chunks,
             LastVoters = new(1, [1, 2, 3], [4]),

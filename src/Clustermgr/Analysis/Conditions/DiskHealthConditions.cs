@@ -154,7 +154,7 @@ internal static class DiskHealthConditions
         return ConditionKind.DiskBroken.Decide(
             witnessed.Count > 0
                 || analysis.Health.Unidentified.Any()
-                || !snapshot.BrokenShardnodeDisks.IsEmpty
+                || snapshot.ShardnodeDisks.FindRecent(snapshot.At).Any()
                 || DiskFacts.GetUnlistedRepairs(analysis).Any()
                 || broken.Sum(row => (double)row.Disks) > waitingHung,
             isKnown: analysis.Statistics is not null && disks.ReadAt is not null && open.Count == 0,
@@ -175,7 +175,7 @@ internal static class DiskHealthConditions
                         entry.Key == TaskReading.DiskRepair && broken.Exists(row => row.Type == ServiceRecord.Blobnode)
                     where entry.State is not (SwitchState.Enabled or SwitchState.Unknown)
                     select $"disk_repair is {LabelNames.ToLabel(entry.State)}, so they are not repaired.",
-                    .. Describe(snapshot.BrokenShardnodeDisks, "of the shardnodes has failed"),
+                    .. Describe(snapshot.ShardnodeDisks.FindRecent(snapshot.At), "of the shardnodes has failed"),
                 ]
         );
     }

@@ -147,7 +147,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 Key = new(PageKind.DiskBroken, $"failing disk {ordinal} of {held.HostName}", held.Host),
                 Incident = incident,
             },
-            .. from disk in Snapshot.BrokenShardnodeDisks
+            .. from disk in Snapshot.ShardnodeDisks.FindRecent(Snapshot.At)
             select Unlisted(
                 new(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),
                 $"Shardnode disk {disk.Id} has failed: {disk.Path} on {disk.Host}."
@@ -157,7 +157,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 row.Type == ServiceRecord.Blobnode
                     ? Snapshot.LinearizableReadUp is true
                         && !Snapshot.Disks.All.Any(record => record.Disk.Idc == row.Idc)
-                    : Snapshot.BrokenShardnodeDisks.IsEmpty
+                    : IsUnlistedShardnodeDisk(row.Idc)
             let title = $"{Pluralizer.Count(row.Disks, $"{row.Type} disk", "is")} broken in {row.Idc}."
             select Unlisted(new(PageKind.DiskBroken, $"{row.Type} disks"), title).Waiting(listedWithin),
             .. from row in DiskFacts.GetUnlistedRepairs(analysis.Storage)
@@ -171,6 +171,14 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                 "Check that the repair begins, and do not pull a disk before it has ended."
             );
     }
+
+    /// <summary>/stat may still count a disk as broken when it has paged, and is repaired.</summary>
+    private bool IsUnlistedShardnodeDisk(string idc) =>
+        !Snapshot.ShardnodeDisks.FindRecent(Snapshot.At).Any()
+        && (
+            Snapshot.Unread.Any(source => source.Request == ShardnodeDisks.Request)
+            || !Snapshot.ShardnodeDisks.All.Any(record => record.Disk.Idc == idc)
+        );
 
     /// <summary>Expired and broken disks page by their number, unless the risk is known to be low.</summary>
     private IEnumerable<PageCandidate> FindLostDisksAtRisk()

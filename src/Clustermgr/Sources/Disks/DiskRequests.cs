@@ -46,7 +46,7 @@ public static class DiskRequests
 
         public Task<Answer<DiskBatch>> ListShardnodeDisksAsync(DiskState kind, ulong marker, CancellationToken ct) =>
             client.AskAsync(
-                "/shardnode/disk/list",
+                ShardnodeDisks.Request,
                 Disks,
                 stop => client.Reads.ListOfShardnodesAsync(GetStatus(kind), BatchSize, GetMarker(marker), stop),
                 ct

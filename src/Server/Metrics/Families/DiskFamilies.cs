@@ -98,7 +98,7 @@ internal static class DiskFamilies
             "Each broken disk of a shardnode, at most 200 per cluster.",
             "/shardnode/disk/list. Needs CubeFS v3.6.0 or later. Shardnodes and blobnodes number their disks "
                 + "separately, so never use this disk_id in a command about a blobnode.",
-            analysis => analysis.Snapshot.BrokenShardnodeDisks,
+            analysis => analysis.Snapshot.ShardnodeDisks.Broken,
             (lines, disk) => lines.Add(true, $"{disk.Id}", disk.Host, disk.Path, disk.Idc, "broken")
         ),
         Each(
