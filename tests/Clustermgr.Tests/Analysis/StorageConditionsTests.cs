@@ -237,4 +237,21 @@ public sealed class StorageConditionsTests
             $"volume_one_loss_left: Volumes of EC6P6 can lose only one more unit. {WorstCase}"
         );
     }
+
+    [Theory, InlineData(1, 60), InlineData(999, 0)]
+    public void ANewlyDroppedDiskIsTrackedAmongHundredsOfOldOnes(ulong id, int seconds)
+    {
+        ImmutableArray<DiskReading> old = [.. Enumerable.Range(2, 500).Select(index => Create((ulong)index))];
+
+        var disks = DiskRecords
+            .None.Apply(new Dictionary<DiskState, DiskList> { [DiskState.Dropped] = new(Start, old, false) }, Start)
+            .Apply(
+                new Dictionary<DiskState, DiskList> { [DiskState.Dropped] = new(Start, old.Add(Create(id)), false) },
+                Start.AddSeconds(seconds)
+            );
+
+        Assert.Contains(disks.Disks, record => record.Disk.Id == id);
+
+        static DiskReading Create(ulong id) => new(id, "http://h", $"/d{id}", "z0", "r", false);
+    }
 }

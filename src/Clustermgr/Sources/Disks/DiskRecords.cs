@@ -223,7 +223,11 @@ public sealed record DiskRecords
                 [
                     .. disks
                         .Where(disk => disk.IsUnderWay || normal?.HasReplaced(disk.Disk) is not true)
-                        .OrderBy(disk => disk.State),
+                        .OrderBy(disk => disk.State)
+                        // A disk that has just been emptied may be pulled soon, and can still hold units.
+                        .ThenByDescending(disk =>
+                            disk.IsUnderWay ? default : (disk.Since, disk.Disk.ChangedAt, disk.Disk.Id)
+                        ),
                 ];
         var unread = DiskStates.Listed.Where(kind => !lists.ContainsKey(kind)).ToHashSet();
         var remembered = FirstSeen
