@@ -127,6 +127,12 @@ internal static class ClusterChecks
                     $"cannot reach {Check.List(failed)}",
                     "start them, or open their port: otherwise hung disks go unseen"
                 )
+            : analysis.Snapshot.Unread.FirstOrDefault(source => source.Group == UnreadSource.Blobnodes) is { } unread
+                ? Check.Warn(
+                    Link,
+                    $"{reached} of {all.Count} answer, but {unread.Text}",
+                    "let this machine read that path, or set disk_health_interval: 0; until then, hung disks go unseen"
+                )
             : reached > 0 ? Check.Ok(Link, $"{reached} of {all.Count} answer")
             : FindLoopback(analysis.Snapshot, all.Select(host => host.Url)) is { } local
                 ? Check.Warn(
