@@ -21,6 +21,10 @@ public sealed class AccessCollector(
     private static readonly TimeSpan OneOffWindow = TimeSpan.FromSeconds(2);
 
     private static readonly TimeSpan SteadyAfter = TimeSpan.FromMinutes(5);
+
+    /// <summary>A service whose counters are unread for this long has an alert of its own.</summary>
+    private static readonly TimeSpan GoneAfter = TimeSpan.FromMinutes(5);
+
     private const int MaxExtraWindows = 3;
 
     /// <summary>The clusters of a service are listed again once in this many rounds.</summary>
@@ -35,7 +39,7 @@ public sealed class AccessCollector(
             ReadAsync(access, began, lists, ct)
         );
         var unlisted = read.FirstOrDefault(access =>
-            access is { IsListingUnread: true, ReadFailure: null, IsCanary: false }
+            access is { IsListingUnread: true, IsCanary: false } && began - access.ReadAt < GoneAfter
         );
         state.Apply(before =>
             (before with { At = clock.Now, Access = before.Access with { All = [.. read] } }).NoteRead(
