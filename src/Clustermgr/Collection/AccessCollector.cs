@@ -100,14 +100,20 @@ public sealed class AccessCollector(
                 Probes = access.IsCanary ? access.Probes : await ProbeAsync(access, failure, ct),
             };
         }
-        var lists = listsClusters || access.Listing is null || access.IsListingUnread;
+        // The meaning of 552 depends on the limiter, which a restart may have changed.
+        var lists =
+            listsClusters
+            || access is { Listing: null } or { IsListingUnread: true }
+            || counters.AmbiguousWrites != access.Counters?.AmbiguousWrites;
         var listing = lists ? await reader.ReadAccessListingAsync(access.Url, ct) : access.Listing;
-        return access.Add(counters, at, state.Snapshot.ToWallClock(at)) with
-        {
-            Probes = access.Probes.Add(new(ProbeOutcome.Answers), [], clock.Now),
-            Listing = listing ?? access.Listing,
-            IsListingUnread = listing is null,
-        };
+        return (
+            access with
+            {
+                Probes = access.Probes.Add(new(ProbeOutcome.Answers), [], clock.Now),
+                Listing = listing ?? access.Listing,
+                IsListingUnread = listing is null,
+            }
+        ).Add(counters, at, state.Snapshot.ToWallClock(at));
     }
 
     /// <summary>A service that lets both the read and the probe wait has failed twice. While polls of the members come

@@ -60,7 +60,7 @@ internal sealed class ClientTraffic(SimulationState state)
         var mistakes = state.Access.Traits.HasFlag(AccessTraits.Careless) ? 10 * requests : 0;
         var (limited, oversized) = state.Options.Has(Difference.LimiterAnswers552) ? (552, 553) : (429, 400);
         Respond(host, "access.put", 200, requests - writes);
-        Respond(host, "access.put", 500, writes);
+        Respond(host, "access.put", state.Access.Traits.HasFlag(AccessTraits.NoCluster) ? 552 : 500, writes);
         Respond(host, "access.put", 466, mistakes);
         Respond(host, "access.put", limited, mistakes);
         Respond(host, "access.put", oversized, mistakes);

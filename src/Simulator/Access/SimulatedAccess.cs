@@ -47,6 +47,10 @@ public enum AccessTraits
 
     /// <summary>metric_config.enable_resp_duration is set.</summary>
     Timed = 8192,
+
+    /// <summary>All writes are answered with 552, "no cluster available", as on CubeFS's branch blobstore-develop.
+    /// </summary>
+    NoCluster = 16384,
 }
 
 /// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on
@@ -221,13 +225,13 @@ internal sealed class SimulatedAccess(SimulationState state)
         var isCutOff = !isServed || service.Fault == ProcessFault.Stranded || FindDeadProxy(service) is not null;
         var isKafkaHung = state.Work.IsBusy && Traits.HasFlag(AccessTraits.HungKafka);
         var writes =
-            isCutOff || !HasSpace() ? 1
+            isCutOff || !HasSpace() || Traits.HasFlag(AccessTraits.NoCluster) ? 1
             : isKafkaHung && state.Options.Has(Difference.HungKafkaFailsWrites) ? 0.8
             : Traits.HasFlag(AccessTraits.Erratic) ? ErraticShare
             : GetShare(volume => !volume.IsWritable(PutQuorum));
         var reads = isCutOff ? 1 : GetShare(volume => !volume.CanRead(1 << 20));
         var (written, all) = Traffic.Send(service.Host, writes, reads, isServed);
-        Traffic.Time(service.Host, all, GetSlowShare());
+        Traffic.Time(service.Host, Traits.HasFlag(AccessTraits.NoCluster) ? 0 : all, GetSlowShare());
         Traffic.SendMessages(
             service.Host,
             deletions: state.Work.IsBusy ? all : 0,
@@ -350,6 +354,13 @@ internal sealed class SimulatedAccess(SimulationState state)
                     ["code_mode_put_quorums"] = PutQuorum is null
                         ? null
                         : new JsonObject { [$"{state.Options.CodeMode}"] = PutQuorum },
+                },
+                ["limit"] = new JsonObject
+                {
+                    ["config"] = new JsonObject
+                    {
+                        ["name_rps"] = Traits.HasFlag(AccessTraits.Careless) ? new JsonObject { ["put"] = 1 } : null,
+                    },
                 },
                 ["clusters"] = new JsonArray([.. clusters]),
                 ["services"] = new JsonObject

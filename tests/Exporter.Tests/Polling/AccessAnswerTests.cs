@@ -16,4 +16,26 @@ public sealed class AccessAnswerTests : SimulatedPolling
 
         Assert.Equal(isStale, Analysis.Diagnosis.Holds(ConditionKind.StaleData));
     }
+
+    /// <param name="before">The requests before the fault create the histogram. Careless clients meet a limiter.
+    /// </param>
+    [Theory]
+    [InlineData(ServerVersion.Master, "traffic 5; access careless on", "access nocluster on", true)]
+    [InlineData(ServerVersion.Master, "traffic 0", "traffic 5; access nocluster on", true)]
+    [InlineData(ServerVersion.V350, "traffic 5", "access careless on", false)]
+    public void TheStatus552IsAFailureUnlessALimiterMaySendIt(
+        ServerVersion version,
+        string before,
+        string then,
+        bool pages
+    )
+    {
+        Start(new() { Version = version }, access: true);
+        Play(before, seconds: 20);
+
+        Play(then, seconds: 120);
+
+        Assert.Equal(pages, Analysis.Paging.Open.Any(page => page.Key.IsAboutImpact));
+        Assert.Equal(pages, Analysis.Clients.Requests.Total.Writes.Failed > 0);
+    }
 }

@@ -9,10 +9,12 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
 {
     private const int MaxBytes = 16 << 20;
 
-    /// <summary>Up to v3.5.0, the statuses of the limiter and of an oversized object. Later they are 429 and
-    /// 400.</summary>
-    private const int Limited = 552,
-        Oversized = 553;
+    /// <summary>Up to v3.5.0, the status of the limiter. After December 2026, that of a write which finds no
+    /// cluster.</summary>
+    private const int LimitedOrNoCluster = 552;
+
+    /// <summary>Up to v3.5.0, the status of an oversized object.</summary>
+    private const int Oversized = 553;
 
     /// <summary>The status of a deletion that failed for some of its locations.</summary>
     private const int PartlyDeleted = 226;
@@ -23,6 +25,9 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     /// <summary>The failures are this cluster's deletions that did not reach Kafka. The successes may be another
     /// cluster's.</summary>
     public RequestCount Deletions { get; init; }
+
+    /// <summary>The writes that were answered with 552. They are not among <see cref="Writes"/>.</summary>
+    public long AmbiguousWrites { get; init; }
 
     /// <summary>The deletions that clients saw fail, for any reason.</summary>
     public long RejectedDeletions { get; init; }
@@ -57,7 +62,7 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
     public static async Task<AccessCounters> ParseAsync(Stream body, ulong? cluster, CancellationToken ct)
     {
         var (writes, reads, cutShort, startedAt) = (default(RequestCount), default(RequestCount), 0L, 0.0);
-        var (hasSuccesses, hidesApi) = (false, false);
+        var (hasSuccesses, hidesApi, ambiguous) = (false, false, 0L);
         var (deletions, repairs) = (default(RequestCount), default(RequestCount));
         var (bytes, timeouts) = (0L, ImmutableDictionary<string, long>.Empty);
         var (rejected, punishments) = (0L, ImmutableDictionary<string, long>.Empty);
@@ -67,6 +72,7 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
         {
             HasSuccesses = hasSuccesses,
             HidesApi = hidesApi,
+            AmbiguousWrites = ambiguous,
             Deletions = deletions,
             RepairMessages = repairs,
             WrittenBytes = bytes,
@@ -80,7 +86,7 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
         void Parse(ReadOnlySpan<byte> line)
         {
             durations.Parse(line);
-            if (FindResponses(line, out var api) is { Status: > 0 and not (Limited or Oversized) } responses)
+            if (FindResponses(line, out var api) is { Status: > 0 and not Oversized } responses)
             {
                 hidesApi |= api.IsEmpty;
                 hasSuccesses |= responses.Status is >= 200 and < 300 && api.IndexOf("access."u8) >= 0;
@@ -90,6 +96,11 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
                     api.EndsWith("access.put"u8)
                     || api.EndsWith("access.putat"u8)
                     || (api.EndsWith("access.alloc"u8) && responses.Status >= 500);
+                if (responses.Status == LimitedOrNoCluster)
+                {
+                    ambiguous += isWrite ? responses.Count : 0;
+                    return;
+                }
                 writes = isWrite ? writes.Add(responses) : writes;
                 reads = api.EndsWith("access.get"u8) ? reads.Add(responses) : reads;
                 if (api.EndsWith("access.delete"u8))

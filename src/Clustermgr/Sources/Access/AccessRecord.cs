@@ -8,6 +8,9 @@ public sealed record AccessListing(IReadOnlyList<ulong> Clusters, IReadOnlyList<
 {
     /// <summary>The service's own put quorums, by the number of the code mode.</summary>
     public ImmutableDictionary<int, int> PutQuorums { get; init; } = [];
+
+    /// <summary>Whether the service says that it limits the rate of no request.</summary>
+    public bool HasNoLimiter { get; init; }
 }
 
 /// <summary>The probes and the recent requests of one access service.</summary>
@@ -152,7 +155,10 @@ public sealed record AccessRecord(Uri Url, bool IsCanary)
         var now = Counters!;
         var (reads, cutShort) = (now.Reads.Since(before.Reads), now.CutShort - before.CutShort);
         var whole = reads with { Succeeded = Math.Max(0, reads.Succeeded - cutShort) };
-        var traffic = new Traffic(now.Writes.Since(before.Writes), whole, cutShort);
+        // The limiter of a version with that histogram answers 429.
+        var isNoCluster = now.Durations is { AreOnBlobnodes: true } || Listing is { HasNoLimiter: true };
+        var refused = new RequestCount(0, isNoCluster ? Math.Max(0, now.AmbiguousWrites - before.AmbiguousWrites) : 0);
+        var traffic = new Traffic(now.Writes.Since(before.Writes).Add(refused), whole, cutShort);
         return this with
         {
             Window = Window.Add(new(ReadAt, length, traffic), TrafficWindow.MaxReach),

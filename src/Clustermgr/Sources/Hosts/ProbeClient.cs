@@ -139,19 +139,19 @@ public sealed class ProbeClient(
                     : []
             )
             {
-                PutQuorums = ReadPutQuorums(status),
+                PutQuorums = ListFields(status, "config", "code_mode_put_quorums")
+                    .DistinctBy(ReadNumber)
+                    .ToImmutableDictionary(ReadNumber, mode => mode.Value.GetInt32()),
+                HasNoLimiter =
+                    ListFields(status, "limit").Any() && !ListFields(status, "limit", "config", "name_rps").Any(),
             };
 
-        static ImmutableDictionary<int, int> ReadPutQuorums(JsonElement status) =>
-            status.TryGetProperty("config", out var config)
-            && config.ValueKind == JsonValueKind.Object
-            && config.TryGetProperty("code_mode_put_quorums", out var quorums)
-            && quorums.ValueKind == JsonValueKind.Object
-                ? quorums
-                    .EnumerateObject()
-                    .DistinctBy(ReadNumber)
-                    .ToImmutableDictionary(ReadNumber, mode => mode.Value.GetInt32())
-                : [];
+        // Empty unless there is an object at that path.
+        static IEnumerable<JsonProperty> ListFields(JsonElement node, params string[] path) =>
+            node.ValueKind != JsonValueKind.Object ? []
+            : path is not [var name, .. var rest] ? node.EnumerateObject()
+            : node.TryGetProperty(name, out var inner) ? ListFields(inner, rest)
+            : [];
 
         static int ReadNumber(JsonProperty mode) => int.TryParse(mode.Name, out var number) ? number : 0;
 
