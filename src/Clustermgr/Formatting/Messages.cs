@@ -238,7 +238,10 @@ public static class Messages
 
     public static Message SchedulerHung => Of($"the leading scheduler is hung, and nothing is repaired");
     public static Message SchedulerDown => Of($"the leading scheduler is down, and nothing is repaired");
-    public static Message RepairStalled => Of($"a repair or drop is stalled");
+
+    public static Message RepairOfStalled(ulong disk) => Of($"the repair of disk {disk} is stalled");
+
+    public static Message DropOfStalled(ulong disk) => Of($"the drop of disk {disk} is stalled");
 
     public static Message PathOnHost(string path, string host) => Of($"{path} on {host}");
 

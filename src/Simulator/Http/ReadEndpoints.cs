@@ -98,10 +98,23 @@ internal sealed class ReadEndpoints(SimulationState state)
             where request.Text("prefix") == $"{SimulatedScheduler.Drop}-{disk.Id}-"
             from volume in state.Volumes.GetVolumesOn(disk).Take(1)
             where state.Volumes.IsHeld(volume, disk)
-            let unit = (ulong)volume.Id << 32
-            let job = $$$"""{"state":1,"source_vuid":{{{unit}}},"destination":{"disk_id":0,"host":""}}"""
-            select new JsonObject { ["value"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(job)) };
-        return SimulatedAnswer.Json(new JsonObject { ["kvs"] = new JsonArray([.. waiting]) });
+            select Describe(volume, target: null);
+        var working =
+            from jobs in state.Scheduler.Jobs
+            where request.Text("prefix") == $"{jobs.Task}-{jobs.Disk.Id}-" && jobs.Prepared is not null
+            select Describe(jobs.Prepared!.Volume, jobs.Prepared.To);
+        return SimulatedAnswer.Json(new JsonObject { ["kvs"] = new JsonArray([.. waiting, .. working]) });
+
+        static JsonObject Describe(Volume volume, Disk? target)
+        {
+            var job = new JsonObject
+            {
+                ["state"] = target is null ? 1 : 2,
+                ["source_vuid"] = (ulong)volume.Id << 32,
+                ["destination"] = new JsonObject { ["disk_id"] = target?.Id ?? 0, ["host"] = target?.Host.Url ?? "" },
+            };
+            return new() { ["value"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(job.ToJsonString())) };
+        }
     }
 
     public SimulatedAnswer UnitList(SimulatedRequest request)

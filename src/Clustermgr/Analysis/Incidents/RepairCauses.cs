@@ -114,24 +114,52 @@ internal static class RepairCauses
                 RemediationStep.Wait(Messages.WaitForVolumeRelease)
             ));
 
-    /// <summary>Suggests a scheduler restart only while the quorum works: a scheduler cannot start without
-    /// it.</summary>
-    public static IEnumerable<Fault> FindStalled(ConditionAnalysis analysis) =>
-        (analysis.Holds(ConditionKind.RepairStalled) || analysis.Holds(ConditionKind.DropStalled))
-        && analysis.Snapshot.LinearizableReadUp is true
-            ?
-            [
-                new(
-                    Messages.RepairStalled,
-                    [
-                        .. analysis.Clients.IsKafkaUnavailable is true
-                            ? (RemediationStep[])[new(RemediationAction.StartKafka)]
-                            : [],
-                        new(RemediationAction.RestartScheduler),
-                    ]
-                ),
-            ]
-            : [];
+    /// <summary>A faulty target explains a stalled job. Otherwise suggests a scheduler restart, but only while the
+    /// quorum works: a scheduler cannot start without it.</summary>
+    public static IEnumerable<Fault> FindStalled(ConditionAnalysis analysis)
+    {
+        var stalled = ProgressFacts
+            .GetDisksInProgress(analysis.Storage)
+            .Where(disk => ProgressFacts.IsStalled(analysis.Storage, disk))
+            .OrderBy(disk => disk.Task != TaskReading.DiskRepair)
+            .ToList();
+        if (stalled is not [var first, ..] || analysis.Snapshot.LinearizableReadUp is not true)
+        {
+            return [];
+        }
+        RemediationStep[] restart = analysis.Clients.IsKafkaUnavailable is true
+            ? [new(RemediationAction.StartKafka), new(RemediationAction.RestartScheduler)]
+            : [new(RemediationAction.RestartScheduler)];
+        return
+        [
+            new(
+                first.Task == TaskReading.DiskRepair
+                    ? Messages.RepairOfStalled(first.Disk)
+                    : Messages.DropOfStalled(first.Disk),
+                MendTargets(analysis, [.. stalled.SelectMany(disk => disk.Jobs)]) is [_, ..] steps
+                    ? steps
+                    : [.. restart]
+            ),
+        ];
+    }
+
+    /// <summary>The steps for those targets of these jobs that are slow, hung or down.</summary>
+    private static ImmutableArray<RemediationStep> MendTargets(ConditionAnalysis analysis, List<DiskJob> jobs)
+    {
+        var hosts = analysis.Services.Hosts.Unhealthy.Where(host =>
+            host.IsBlobnode && jobs.Exists(job => job.TargetHost == host.Url)
+        );
+        ImmutableArray<string> devices =
+        [
+            .. from found in analysis.Storage.Health.Unhealthy
+            where
+                found.Health is DiskHealth.Slow or DiskHealth.Hung
+                && jobs.Exists(job => job.TargetDisk == found.Disk.Id)
+            select $"{found.Disk.HostName}:{found.Disk.Path}",
+        ];
+        var steps = HostCauses.Revive(analysis, hosts);
+        return devices.IsEmpty ? steps : steps.Add(new(RemediationAction.CheckDevice, devices));
+    }
 
     /// <summary>Creates the fault for an IDC without repair capacity. The remediation adds hardware only if there is no
     /// failed blobnode to bring back.</summary>
