@@ -35,4 +35,18 @@ public sealed class StalledWorkTests : SimulatedPolling
             (incident.Title, Assert.Single(incident.Remediation).Action)
         );
     }
+
+    [Theory]
+    [InlineData("disk 5 repairing", "z0", true)]
+    [InlineData("repair held; disk 5 dropping", "z0", true)]
+    [InlineData("disk 5 repairing", "z1", false)]
+    public void DiskShowSaysThatTheLeadingSchedulerIsDown(string work, string idc, bool says)
+    {
+        using var cli = new AdminCliFixture(Site);
+        cli.Break($"{work}; service SCHEDULER off {idc}");
+
+        var output = cli.Run("disk show 5").Output;
+
+        Assert.Equal(says, output.Contains("cannot advance: the leading scheduler is down", StringComparison.Ordinal));
+    }
 }

@@ -70,6 +70,13 @@ internal static class DiskShowCommand
             );
         }
         await view.Collector.Switches.CollectAsync(ct);
+        if (
+            view.Collector.Schedulers is { } schedulers
+            && view.Analysis.Snapshot.Disks.All.Any(record => record.IsUnderWay && subject.Matches(record.Disk))
+        )
+        {
+            await schedulers.CollectAsync(ct);
+        }
         var reports = new List<DiskReport>();
         foreach (var current in found)
         {

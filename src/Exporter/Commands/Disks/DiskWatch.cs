@@ -54,6 +54,10 @@ internal sealed class DiskWatch(AdminSession session, ClusterView view, DiskSubj
             return $"{subject}: no quorum answers; trying again";
         }
         await view.Collector.Switches.CollectAsync(ct);
+        if (view.Collector.Schedulers is { } schedulers && await view.Collector.Services.CollectAsync(ct))
+        {
+            await schedulers.CollectAsync(ct);
+        }
         var analysis = view.Analysis;
         var disks = analysis.Snapshot.Disks;
         var waiting = disks
