@@ -49,4 +49,17 @@ public sealed class StalledWorkTests : SimulatedPolling
 
         Assert.Equal(says, output.Contains("cannot advance: the leading scheduler is down", StringComparison.Ordinal));
     }
+
+    [Fact]
+    public void ABlobThatMayBeLostNamesDeletionsAndKeepsEvenAnEmptyDisk()
+    {
+        Start(Site);
+
+        Play("repair lost", seconds: 60);
+
+        Assert.Matches(
+            "deleted blob .* existCnt:0.* keep every disk. An empty one may be pulled, but do not wipe it",
+            Analysis.Describe(Assert.Single(Analysis.Diagnosis.FindHolding(ConditionKind.BlobMayBeLost)))
+        );
+    }
 }

@@ -37,8 +37,10 @@ internal static class TaskConditions
             ConditionKind.BlobMayBeLost.Decide(snapshot.At - analysis.Raft.Memory.BlobLostAt < LostBlobRetention, () =>
                 [
                     "Within the last day, a repair found too few shards to rebuild a blob.",
-                    "Search the logs of the blobnodes for \"shard may be lost\" and \"can not recover\".",
-                    "Do not pull or wipe any disk.",
+                    "Search the blobnodes' logs for \"shard may be lost\" and \"can not recover\".",
+                    "A deleted blob causes this too: the log then says existCnt:0.",
+                    "Until you know that the blob is readable or deleted, keep every disk.",
+                    "An empty one may be pulled, but do not wipe it or return it.",
                 ]
             ),
             .. FindSwitches(
