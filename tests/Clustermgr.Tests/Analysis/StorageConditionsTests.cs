@@ -185,13 +185,19 @@ public sealed class StorageConditionsTests
         );
     }
 
+    /// <summary>Two disks were created 99 hours before the exporter's start, and it is unknown when they failed.
+    /// </summary>
     [Theory]
-    [InlineData(1, 1)]
-    [InlineData(-1, 2)]
-    public void ADiskThatWasCreatedAfterTheFailuresReplacesOneOfThem(int hours, int tickets)
+    [InlineData(1, 1, 1)]
+    [InlineData(-1, 1, 1)]
+    [InlineData(-1, 2, 0)]
+    [InlineData(-1, 3, 2)] // an expansion
+    [InlineData(-80, 1, 2)] // installed together
+    public void ADiskThatWasCreatedAfterTheFailuresReplacesOneOfThem(int hours, int count, int tickets)
     {
         var repaired = new DiskList(Start, [Create(5, -99), Create(6, -99)], false);
-        var normal = new HostChunks(Start, Start).Add(new([Create(7, hours)], 0), Start);
+        var added = Enumerable.Range(7, count).Select(id => Create((ulong)id, hours));
+        var normal = new HostChunks(Start, Start).Add(new([.. added], 0), Start);
 
         var analysis = new ClusterAnalysis(Healthy().Fold(DiskState.Repaired, repaired).Apply(normal));
 

@@ -7,6 +7,9 @@ namespace Clustermgr.Analysis.Disks;
 /// ends a ticket, and must never decide which disk may be pulled.</summary>
 internal static class Replacements
 {
+    /// <summary>The disks that a host was installed with are created within this time.</summary>
+    private static readonly TimeSpan Installation = TimeSpan.FromDays(1);
+
     /// <summary>The repaired disks without a successor. A disk of the same host that was created after a failure
     /// succeeds one disk.</summary>
     public static IEnumerable<DiskRecord> FindMissing(ClusterSnapshot snapshot)
@@ -25,18 +28,24 @@ internal static class Replacements
                 .Select(disk => disk.CreatedAt)
                 .Order()
                 .ToList();
-            foreach (var record in host.OrderBy(FindFailure))
+            var failures = host.Select(record => (Record: record, At: FindFailure(record, created, host.Count())));
+            foreach (var (record, failedAt) in failures.OrderBy(failure => failure.At).ToList())
             {
-                if (created.Find(at => at > FindFailure(record)) is not { } successor || !created.Remove(successor))
+                if (created.Find(at => at > failedAt) is not { } successor || !created.Remove(successor))
                 {
                     yield return record;
                 }
             }
         }
 
-        DateTimeOffset? FindFailure(DiskRecord record) =>
-            snapshot.ToWallClock(disks.FailedAt.GetValueOrDefault(record.Disk.Id))
-            ?? record.Disk.ChangedAt
-            ?? snapshot.ToWallClock(record.Since);
+        DateTimeOffset? FindFailure(DiskRecord record, List<DateTimeOffset?> created, int repaired)
+        {
+            var (earliest, seenAt) = (record.Disk.CreatedAt + Installation, snapshot.ToWallClock(record.Since));
+            // More new disks than repaired ones are an expansion.
+            var guess = earliest < seenAt && created.Count(at => at > earliest) <= repaired ? earliest : seenAt;
+            return snapshot.ToWallClock(disks.FailedAt.GetValueOrDefault(record.Disk.Id))
+                ?? record.Disk.ChangedAt
+                ?? guess;
+        }
     }
 }
