@@ -28,6 +28,17 @@ public sealed class PartitionedSidecarTests
         Assert.Equal(("2", TimeSpan.FromSeconds(1200)), (GetNode(ticket), ticket.To));
     }
 
+    [Theory, InlineData(25, "3"), InlineData(200, "2 3")]
+    public void APathThatReturnsLateOpensATicketOnlyAfter80Seconds(int late, string down)
+    {
+        var alerts = Play(
+            720,
+            $"60 isolate 3; 470 exporter 3 blind 10.0.0.2:9998; 480 heal 3; {480 + late} exporter 3 blind -"
+        );
+
+        Assert.Equal(down, string.Join(' ', GetTickets(alerts).Select(GetNode).Order()));
+    }
+
     private static IEnumerable<Firing> GetTickets(AlertTimeline alerts) =>
         alerts.Firings.Where(alert => alert.Name == "MemberDown");
 
