@@ -373,6 +373,13 @@ internal static class Causes
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedDiskDropped,
         },
+        new("hosts_return", StorageCauses.FindReturningVolumes, [NoAllocatableVolumes, .. OfWrites])
+        {
+            Impact = Impact.ClientsSoon,
+            Obstacles = [WriteObstacle.NoVolume, WriteObstacle.CodeModes, .. Unexplained],
+            IsRecovery = true,
+            FixedWhen = Messages.FixedVolumes,
+        },
         new("no_volumes", StorageCauses.FindNoVolumes, [NoAllocatableVolumes, .. OfWrites])
         {
             Impact = Impact.SomeClients,

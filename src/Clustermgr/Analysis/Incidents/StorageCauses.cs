@@ -14,6 +14,8 @@ internal static class StorageCauses
     /// <summary>A volume cannot be allocated while its units are compacted, even on a healthy cluster.</summary>
     private static readonly TimeSpan CompactionEndsWithin = TimeSpan.FromMinutes(2);
 
+    private static readonly TimeSpan VolumesReturnWithin = TimeSpan.FromMinutes(2);
+
     public static IEnumerable<Fault> FindKafkaAway(ConditionAnalysis analysis) =>
         analysis.Holds(ConditionKind.DeletionsFail)
             ?
@@ -111,6 +113,14 @@ internal static class StorageCauses
         ];
         return failing.IsEmpty ? [] : [new(Messages.NoCauseFound, CauseSearch.CreateStep(analysis, failing))];
     }
+
+    /// <summary>The count of allocatable volumes lags behind the return of their hosts.</summary>
+    public static IEnumerable<Fault> FindReturningVolumes(ConditionAnalysis analysis) =>
+        analysis.Holds(ConditionKind.NoAllocatableVolumes)
+        && analysis.Services.HasBlobnodeReturned(VolumesReturnWithin)
+        && OfFullIdcs(analysis) is null
+            ? [new(Messages.HostsRecovering, RemediationStep.Wait(Messages.WaitForRefresh))]
+            : [];
 
     /// <summary>Clients write to the volumes that the proxies hold, so a lack of volumes is a cause only once writes
     /// fail.</summary>
