@@ -193,7 +193,7 @@ public sealed class SchedulerCollector(
             state.Apply(before =>
                 before with
                 {
-                    Scheduler = before.Scheduler with { Work = work with { ReadAt = at } },
+                    Scheduler = before.Scheduler with { Work = work.After(before.Scheduler.Work, at) },
                 }
             );
         }

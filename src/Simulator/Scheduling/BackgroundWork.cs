@@ -27,6 +27,8 @@ internal sealed class BackgroundWork(SimulationState state)
     private readonly List<Volume> _compacted = [];
     private DateTimeOffset _nextCompaction;
     private bool _isTicking;
+    private long _offset;
+    private long? _frozenOffset;
 
     public bool IsBusy
     {
@@ -44,6 +46,10 @@ internal sealed class BackgroundWork(SimulationState state)
 
     public int DeletionsPerSecond { get; set; } = 2;
 
+    /// <summary>The offset that the leading scheduler last read. A hung Kafka ends its reading until it restarts.
+    /// </summary>
+    public long ReportedOffset => _frozenOffset ?? _offset;
+
     public TaskCounts GetCounts(string scheduler, string task) =>
         _counts.GetValueOrDefault((scheduler, task)) ?? (_counts[(scheduler, task)] = new());
 
@@ -51,6 +57,7 @@ internal sealed class BackgroundWork(SimulationState state)
     {
         _counts.Remove((scheduler, Delete));
         _counts.Remove((scheduler, Repair));
+        _frozenOffset = scheduler == state.Scheduler.Leader?.Host ? null : _frozenOffset;
     }
 
     /// <summary>Requests the repair of a blob that has too few shards left.</summary>
@@ -80,6 +87,7 @@ internal sealed class BackgroundWork(SimulationState state)
     {
         state.Clock.Schedule(Tick, Work);
         Compact();
+        _frozenOffset ??= state.Access.Traits.HasFlag(AccessTraits.HungKafka) ? _offset : null;
         if (state.Access.LacksKafka || state.Volumes.All.Count == 0)
         {
             return;
@@ -123,6 +131,7 @@ internal sealed class BackgroundWork(SimulationState state)
         {
             var error = task == Delete ? TryDelete(message.Volume) : TryRepair(message);
             GetCounts(schedulers[_random.NextInt(schedulers.Count)].Host, task).Add(state.Now, error);
+            _offset++;
             if (error is not null)
             {
                 failed.Add(message);

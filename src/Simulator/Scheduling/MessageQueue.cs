@@ -13,12 +13,15 @@ internal sealed class TaskCounts
 
     public SortedDictionary<string, long> Errors { get; } = new(StringComparer.Ordinal);
 
+    public long Successes { get; private set; }
+
     /// <param name="error">Null for a success.</param>
     public void Add(DateTimeOffset now, string? error)
     {
         var minute = now.ToUnixTimeSeconds() / 60;
         _tries[(minute, error is not null)] = _tries.GetValueOrDefault((minute, error is not null)) + 1;
         _tries.Remove((minute - Minutes, error is not null));
+        Successes += error is null ? 1 : 0;
         if (error is not null)
         {
             Errors[error] = Errors.GetValueOrDefault(error) + 1;

@@ -91,6 +91,10 @@ internal sealed class SchedulerAnswers(SimulationState state)
                     BackgroundWork.Delete,
                     state.Work.IsBusy ? state.Work.DeletionsPerSecond * DeletionDelaySeconds / 2 : 0
                 ) + FormatLag(BackgroundWork.Repair, 0);
+            text += $"kafka_topic_partition_offset{{type=\"consume\"}} {state.Work.ReportedOffset}\n";
+            text +=
+                "scheduler_task_shard_cnt{kind=\"success\",task_type=\"delete\"} "
+                + $"{state.Work.GetCounts(service.Host, BackgroundWork.Delete).Successes}\n";
         }
         text += Format(BackgroundWork.Delete, "delete") + Format(BackgroundWork.Repair, BackgroundWork.Repair);
         return new(200, "text/plain", Encoding.UTF8.GetBytes(text));

@@ -31,6 +31,22 @@ public sealed class HungKafkaTests : SimulatedPolling
         }
     }
 
+    [Fact]
+    public void TheBacklogIsAbsentFromAHangUntilTheSchedulerRestartsButNotWhileIdle()
+    {
+        Start(Master);
+        Play("busy on", seconds: 10);
+        Play("busy off", seconds: 200);
+        Assert.NotNull(Analysis.Snapshot.Scheduler.Work!.Backlog);
+
+        Play("busy on; access hungkafka on", seconds: 10);
+        Play("access hungkafka off", seconds: 240);
+        Assert.DoesNotContain("clustermgr_kafka_backlog_messages{", Polled.Page, StringComparison.Ordinal);
+
+        Play("service SCHEDULER off z0; service SCHEDULER on z0", seconds: 70);
+        Assert.Contains("clustermgr_kafka_backlog_messages{", Polled.Page, StringComparison.Ordinal);
+    }
+
     private (Page Page, int Seconds) AwaitPage(string fault)
     {
         Start(Master, access: true);

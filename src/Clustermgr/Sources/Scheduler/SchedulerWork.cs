@@ -4,22 +4,49 @@ namespace Clustermgr.Sources.Scheduler;
 
 /// <summary>The work that is done and the work that waits, from the leading scheduler's /metrics.</summary>
 /// <param name="MovedBytes">By task, since the scheduler started.</param>
-/// <param name="Backlog">The unhandled messages of each Kafka topic.</param>
-public sealed record SchedulerWork(KeyValuePair<string, long>[] MovedBytes, KeyValuePair<string, long>[] Backlog)
+/// <param name="Lags">The unhandled messages of each Kafka topic, as the scheduler last read them.</param>
+public sealed record SchedulerWork(KeyValuePair<string, long>[] MovedBytes, KeyValuePair<string, long>[] Lags)
 {
     /// <summary>The scheduler refreshes the backlog once a minute.</summary>
     internal static readonly TimeSpan Interval = TimeSpan.FromSeconds(45);
 
     private const int MaxTasks = 8,
         MaxTopics = 16,
-        MaxNameBytes = 249;
+        MaxNameBytes = 249,
+        MaxFrozenReads = 3;
 
     public DateTimeOffset ReadAt { get; init; }
+
+    /// <summary>Null if the lags are old. After Kafka has hung, a scheduler reads no offsets until it
+    /// restarts.</summary>
+    public KeyValuePair<string, long>[]? Backlog => FrozenReads < MaxFrozenReads ? Lags : null;
+
+    /// <summary>The sum of all offsets, which only grow; null if there are none.</summary>
+    private double? Offsets { get; init; }
+
+    /// <summary>The messages that this scheduler has tried.</summary>
+    private double Handled { get; init; }
+
+    /// <summary>The reads since a message was handled without any offset moving.</summary>
+    private int FrozenReads { get; init; }
+
+    internal SchedulerWork After(SchedulerWork? before, DateTimeOffset at) =>
+        this with
+        {
+            ReadAt = at,
+            FrozenReads =
+                Offsets is not null
+                && Offsets == before?.Offsets
+                && (before.FrozenReads > 0 || Handled > before.Handled)
+                    ? before.FrozenReads + 1
+                    : 0,
+        };
 
     internal static SchedulerWork Parse(ReadOnlyMemory<byte> utf8)
     {
         SortedDictionary<string, long> moved = new(StringComparer.Ordinal),
             backlog = new(StringComparer.Ordinal);
+        var (offsets, handled) = (default(double?), 0.0);
         foreach (var range in utf8.Span.Split((byte)'\n'))
         {
             var line = utf8.Span[range];
@@ -31,8 +58,21 @@ public sealed record SchedulerWork(KeyValuePair<string, long>[] MovedBytes, KeyV
             {
                 Add(backlog, FindLabel(line, "topic=\""u8), FindValue(line));
             }
+            if (line.StartsWith("kafka_topic_partition_offset{"u8))
+            {
+                offsets = (offsets ?? 0) + (FindValue(line) ?? 0);
+            }
+            // Repairs and drops of disks count their shards here too, and do not use Kafka.
+            if (
+                line.StartsWith("scheduler_task_shard_cnt{"u8)
+                && FindLabel(line, "task_type=\""u8) is var task
+                && (task.SequenceEqual("delete"u8) || task.SequenceEqual("shard_repair"u8))
+            )
+            {
+                handled += FindValue(line) ?? 0;
+            }
         }
-        return new([.. moved.Take(MaxTasks)], [.. backlog.Take(MaxTopics)]);
+        return new([.. moved.Take(MaxTasks)], [.. backlog.Take(MaxTopics)]) { Offsets = offsets, Handled = handled };
 
         static void Add(SortedDictionary<string, long> sums, ReadOnlySpan<byte> label, double? value)
         {

@@ -100,7 +100,8 @@ internal static class SchedulerFamilies
             "topic",
             "Messages in a Kafka topic that the schedulers have not handled yet.",
             "/metrics of the leading scheduler: kafka_topic_partition_consume_lag, up to two minutes old, for at most "
-                + $"16 topics. Deletions wait 72 hours by default, so their backlog is normal. {Absent}",
+                + "16 topics. Deletions wait 72 hours by default, so their backlog is normal. After Kafka has hung, "
+                + $"the series is absent until that scheduler restarts. {Absent}",
             analysis => analysis.Snapshot.Scheduler.Work?.Backlog ?? [],
             (lines, topic) => lines.Add(topic.Value, topic.Key)
         ),

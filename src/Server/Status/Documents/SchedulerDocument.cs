@@ -30,7 +30,7 @@ internal sealed class SchedulerDocument(ClusterAnalysis analysis)
 
     /// <summary>The messages that wait in each Kafka topic; null if unknown.</summary>
     public IEnumerable<TopicDocument>? Backlog =>
-        Snapshot.Scheduler.Work?.Backlog.Select(topic => new TopicDocument(topic.Key, topic.Value));
+        Snapshot.Scheduler.Work?.Backlog?.Select(topic => new TopicDocument(topic.Key, topic.Value));
 
     /// <summary>The speed of a repair that is under way, and the backlog; null if neither is known.</summary>
     public Message? DescribeWork()
