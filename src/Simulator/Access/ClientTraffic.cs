@@ -112,6 +112,7 @@ internal sealed class ClientTraffic(SimulationState state)
         Respond(host, "access.delete", areLost ? 226 : 200, deletions);
         Count("repair.msg", "-", "-", repairs);
         Count("repair.msg", SimulatedAccess.Proxy, "failed", areLost ? repairs : 0);
+        Count("repair.msg", "SHARDNODE", "failed", state.Access.Traits.HasFlag(AccessTraits.NoShardnode) ? repairs : 0);
         Count("delete.msg", SimulatedAccess.Proxy, "failed", areLost ? deletions : 0);
 
         void Count(string action, string module, string reason, double count) =>

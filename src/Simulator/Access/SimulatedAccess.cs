@@ -51,6 +51,9 @@ public enum AccessTraits
     /// <summary>All writes are answered with 552, "no cluster available", as on CubeFS's branch blobstore-develop.
     /// </summary>
     NoCluster = 16384,
+
+    /// <summary>Repair messages go to shardnodes, and fail there.</summary>
+    NoShardnode = 32768,
 }
 
 /// <summary>Simulates the access services, through which clients write and read blobs, including failures observed on

@@ -38,4 +38,15 @@ public sealed class AccessAnswerTests : SimulatedPolling
         Assert.Equal(pages, Analysis.Paging.Open.Any(page => page.Key.IsAboutImpact));
         Assert.Equal(pages, Analysis.Clients.Requests.Total.Writes.Failed > 0);
     }
+
+    [Theory, InlineData("noshardnode", false), InlineData("nokafka", true)]
+    public void OnlyRepairMessagesThatFailAtAProxyAreAboutKafka(string trait, bool isAboutKafka)
+    {
+        Start(new() { Version = ServerVersion.Master }, access: true);
+        Cluster.State.Access.Traffic.MissedShare = 0.5;
+
+        Play($"traffic 5; access {trait} on", seconds: 60);
+
+        Assert.Equal(isAboutKafka, Analysis.Clients.IsKafkaUnavailable);
+    }
 }

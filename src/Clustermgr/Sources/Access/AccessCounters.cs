@@ -146,12 +146,11 @@ public sealed record AccessCounters(RequestCount Writes, RequestCount Reads, lon
             {
                 deletions = deletions.Add(new RequestCount(0, count));
             }
-            // Every message is counted without a reason, and a lost one a second time.
-            if (action.SequenceEqual("repair.msg"u8))
+            // Every message is counted without a reason, and a lost one a second time. Only a proxy uses Kafka.
+            var hasFailed = reason.SequenceEqual("failed"u8);
+            if (action.SequenceEqual("repair.msg"u8) && (isOfProxy || !hasFailed))
             {
-                repairs = repairs.Add(
-                    reason.SequenceEqual("failed"u8) ? new RequestCount(-count, count) : new RequestCount(count, 0)
-                );
+                repairs = repairs.Add(hasFailed ? new RequestCount(-count, count) : new RequestCount(count, 0));
             }
             if (action.SequenceEqual("punish"u8) && (isOfProxy || reason.SequenceEqual("Timeout"u8)))
             {
