@@ -31,6 +31,9 @@ public enum ProcessFault
 
     /// <summary>Large packets to the blobnode are dropped: it answers probes, and receives no shard.</summary>
     Lossy,
+
+    /// <summary>The process refuses / to other hosts, as on CubeFS's branch blobstore-develop.</summary>
+    LocalOnly,
 }
 
 public enum Firewall

@@ -102,6 +102,11 @@ public static class ServiceActions
             _ when state.Drops(service) => null,
             _ when state.Refuses(service) => Refuse(state, service),
             { Fault: ProcessFault.Hung } => null,
+            { Fault: ProcessFault.LocalOnly } when request.Path == "/" => new(
+                403,
+                "text/plain",
+                "profile endpoints are only accessible from localhost\n"u8.ToArray()
+            ),
             _ when request.Path == "/" => new(200, "text/plain", "usage:\n\t/\n\t/metrics\n"u8.ToArray()),
             { Name: ProcessActions.BlobnodeService } => request.Path switch
             {

@@ -190,6 +190,20 @@ public sealed class ProbeEvidenceTests : SimulatedPolling
         Assert.DoesNotContain(alerts.Alerts, alert => alert.Name == "VoterMismatch");
     }
 
+    [Theory, InlineData(false, Liveness.Healthy), InlineData(true, Liveness.Foreign)]
+    public void OnlyCubeFsOwnRefusalOfOtherHostsIsAnAnswer(bool isOtherServer, Liveness state)
+    {
+        Start(new());
+        Network.Intercept = (request, _) =>
+            isOtherServer && request.RequestUri!.Port == 9600
+                ? Respond(HttpStatusCode.Forbidden, "Forbidden", "text/plain")
+                : null;
+
+        Play("process PROXY localonly", seconds: 40);
+
+        Assert.All(Analysis.Services.Hosts.Get(ServiceRecord.Proxy), proxy => Assert.Equal(state, proxy.Liveness));
+    }
+
     private void AnswerProbes(Func<string, Task<HttpResponseMessage>?> answer, params string[] hosts) =>
         Network.Intercept = (request, _) =>
             hosts.Contains(request.RequestUri!.GetLeftPart(UriPartial.Authority))

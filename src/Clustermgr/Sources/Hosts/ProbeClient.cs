@@ -92,6 +92,7 @@ public sealed class ProbeClient(
                 {
                     IsRejected = listsDisks,
                 },
+                403 when !listsDisks && await IsKeptLocalAsync(response.Content, stop) => new(ProbeOutcome.Answers),
                 var status when status == 403 || type == "text/html" => new(ProbeOutcome.Foreign),
                 200 when listsDisks => await ReadDisksAsync(response.Content, stop),
                 < 500 when listsDisks => new(ProbeOutcome.Foreign),
@@ -276,6 +277,11 @@ public sealed class ProbeClient(
     private ProbeResult TimedOut() => new(ProbeOutcome.Unreachable) { MayBeHung = cluster.Proxy is not null };
 
     private static ProbeResult FailedLocally(string reason) => new(ProbeOutcome.LocalFailure) { LocalReason = reason };
+
+    /// <summary>After December 2026, CubeFS refuses / to other hosts, with one short line.</summary>
+    private static async Task<bool> IsKeptLocalAsync(HttpContent content, CancellationToken ct) =>
+        content.Headers.ContentLength < 100
+        && (await content.ReadAsByteArrayAsync(ct)).AsSpan().IndexOf("only accessible from localhost"u8) >= 0;
 
     private static async Task<ProbeResult> ReadDisksAsync(HttpContent content, CancellationToken ct)
     {
