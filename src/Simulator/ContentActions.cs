@@ -85,7 +85,7 @@ public static class ContentActions
         public void StartBlobnode(string url) => cluster.SetBlobnode(url, online: true);
 
         /// <summary>Takes the instances of a service offline or online, and returns how many changed.</summary>
-        /// <param name="name">SCHEDULER, PROXY, ACCESS, BLOBNODE, WORKER or SHARDNODE.</param>
+        /// <param name="name">SCHEDULER, PROXY, ACCESS, BLOBNODE or WORKER.</param>
         public int SetService(string name, bool online, string? idc = null) =>
             cluster.SetOnline(s => s.Name == name && (idc is null || s.Idc == idc), online);
 

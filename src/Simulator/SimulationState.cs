@@ -240,10 +240,6 @@ internal sealed class SimulationState
             yield return new SimulatedService(SimulatedAccess.Proxy, $"http://10.3.{i}.1:9600", idc);
             yield return new SimulatedService(SimulatedAccess.Service, $"http://10.4.{i}.1:9500", idc);
         }
-        foreach (var disk in Inventory.ShardnodeDisks)
-        {
-            yield return new SimulatedService("SHARDNODE", disk.Host.Url, disk.Host.Idc);
-        }
         foreach (var host in Inventory.Blobnodes)
         {
             yield return new SimulatedService("BLOBNODE", host.Url, host.Idc);

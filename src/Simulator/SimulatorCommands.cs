@@ -4,7 +4,7 @@ public static class SimulatorCommands
 {
     private const double MaxSkewSeconds = 86_400;
     private const double MaxGibPerSecond = 100_000;
-    private static readonly string[] ServiceNames = ["SCHEDULER", "PROXY", "ACCESS", "WORKER", "BLOBNODE", "SHARDNODE"];
+    private static readonly string[] ServiceNames = ["SCHEDULER", "PROXY", "ACCESS", "WORKER", "BLOBNODE"];
 
     /// <summary>The first word of a usage line is the name of the command.</summary>
     private static readonly (string Usage, Func<SimulatedCluster, string[], string> Run)[] Commands =
@@ -58,7 +58,7 @@ public static class SimulatorCommands
         ),
         ("busy on|off                   delete blobs, compact chunks and repair shards, as a real site does", Busy),
         ("switch KEY VALUE|-            store a task switch; - makes it unset", Switch),
-        ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER, BLOBNODE or SHARDNODE", Service),
+        ("service NAME on|off [IDC]     SCHEDULER, PROXY, ACCESS, WORKER or BLOBNODE", Service),
         (
             "access TRAIT on|off           shared (with another cluster), old (cannot allocate), nokafka, hungkafka, "
                 + "gated, stale, balanced, careless, erratic, noapi, filtered, foreign or punishing",

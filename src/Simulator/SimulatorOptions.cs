@@ -81,7 +81,7 @@ public sealed record SimulatorOptions
 }
 
 /// <summary>One instance of a CubeFS service.</summary>
-/// <param name="Name">SCHEDULER, PROXY, ACCESS, BLOBNODE, WORKER or SHARDNODE.</param>
+/// <param name="Name">SCHEDULER, PROXY, ACCESS, BLOBNODE or WORKER.</param>
 /// <param name="Host">The instance's URL, including the scheme.</param>
 public sealed record SimulatedService(string Name, string Host, string Idc, bool Online = true)
 {

@@ -48,4 +48,12 @@ public sealed class ShardnodeDiskTests : SimulatedPolling
 
         Assert.Equal(0, Network.Count("/shardnode"));
     }
+
+    [Fact]
+    public void ShardnodesAreNotAmongTheRegisteredServices()
+    {
+        Start(Site);
+
+        Assert.Equal(["blobnode", "proxy", "scheduler", "worker"], Analysis.Snapshot.Services.Services.Keys.Order());
+    }
 }

@@ -83,7 +83,7 @@ internal static class DiskConditions
                 new(Idc: idc, Task: row.Type),
                 [
                     $"{Pluralizer.Count(disks, $"{row.Type} disk")} in {idc} {(disks == 1 ? "sends" : "send")} no heartbeat.",
-                    .. row.Type == ServiceRecord.Blobnode ? DescribeBlobnodes(idc) : DescribeShardnodes(idc),
+                    .. row.Type == ServiceRecord.Blobnode ? DescribeBlobnodes(idc) : [],
                 ]
             )
         );
@@ -98,12 +98,6 @@ internal static class DiskConditions
                         analysis.Services.Hosts.GetUnavailable(ServiceRecord.Blobnode).Where(host => host.Idc == idc)
                     )
                 );
-
-        IEnumerable<Sentence> DescribeShardnodes(string idc) =>
-            (analysis.Snapshot.Services.Services.GetValueOrDefault("shardnode")?.Offline ?? [])
-                .Where(host => host.Idc == idc)
-                .Take(Finding.MaxNames)
-                .Select(host => new Sentence($"{host.Host} has an expired heartbeat."));
     }
 
     private static IEnumerable<Condition> FindDisksNotReplaced(

@@ -18,7 +18,7 @@ public static class ServiceRequests
             client.AskAsync("/service/list", Services, client.Get<IServiceReads>().ListAsync, ct);
 
         /// <summary>Lists the live instances of one service.</summary>
-        /// <param name="name">In upper case: BLOBNODE, PROXY, SCHEDULER, WORKER or SHARDNODE.</param>
+        /// <param name="name">In upper case: BLOBNODE, PROXY, SCHEDULER or WORKER.</param>
         public Task<Answer<ServiceList>> GetServiceAsync(string name, CancellationToken ct) =>
             client.AskAsync(
                 $"/service/get?name={name}",
