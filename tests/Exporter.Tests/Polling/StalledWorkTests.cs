@@ -62,4 +62,14 @@ public sealed class StalledWorkTests : SimulatedPolling
             Analysis.Describe(Assert.Single(Analysis.Diagnosis.FindHolding(ConditionKind.BlobMayBeLost)))
         );
     }
+
+    [Theory, InlineData("z0", true), InlineData("z1", false)]
+    public void BehindAFirewallADeadSchedulerPagesOnlyIfTheRepairDoesNotBegin(string idc, bool pages)
+    {
+        Start(Site, prepare: cluster => cluster.SetFirewall(Firewall.Drop));
+
+        Play($"service SCHEDULER off {idc}; disk 5 broken", seconds: 270);
+
+        Assert.Equal(pages, Analysis.Paging.Open.Any(page => page.Key.Kind == PageKind.RepairBlocked));
+    }
 }

@@ -28,7 +28,7 @@ internal static class TaskConditions
         var snapshot = analysis.Snapshot;
         return
         [
-            FindSchedulerDown(analysis.Services),
+            FindSchedulerDown(analysis),
             ConditionKind.SchedulerAuthRefused.Decide(snapshot.Scheduler.Outcome == Outcome.Auth, () =>
                 ["The schedulers answer 403: the exporter lacks their secret.", "The state of their tasks is unknown."]
             ),
@@ -102,12 +102,12 @@ internal static class TaskConditions
 
     /// <summary>The other schedulers report whether their leader responds. If they die too, clustermgr may take minutes
     /// to list them as offline, and the condition is unknown during that time.</summary>
-    private static Condition FindSchedulerDown(HostAnalysis analysis) =>
-        ConditionKind.SchedulerLeaderDown.Decide(analysis.IsLeadingSchedulerDown(), () =>
+    private static Condition FindSchedulerDown(DiskAnalysis analysis) =>
+        ConditionKind.SchedulerLeaderDown.Decide(ProgressFacts.IsLeadingSchedulerDown(analysis), () =>
             [
                 "The leading scheduler does not answer, and no other takes over: repair, drop, balance and "
                     + "inspection stop until it runs again.",
-                .. HostConditions.Describe(analysis.Hosts.GetUnavailable(ServiceRecord.Scheduler)),
+                .. HostConditions.Describe(analysis.Services.Hosts.GetUnavailable(ServiceRecord.Scheduler)),
             ]
         );
 

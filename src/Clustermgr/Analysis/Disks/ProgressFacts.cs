@@ -2,12 +2,15 @@ using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;
+using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Analysis.Disks;
 
 public static class ProgressFacts
 {
+    private static readonly TimeSpan RepairBeginsWithin = TimeSpan.FromMinutes(1);
+
     /// <summary>The progress of each pending or running repair or drop whose units have been read, by disk
     /// id.</summary>
     public static IEnumerable<DiskProgress> GetDisksInProgress(DiskAnalysis analysis) =>
@@ -49,6 +52,27 @@ public static class ProgressFacts
             .Where(other => other.Task == disk.Task)
             .All(other => analysis.Snapshot.At - other.AdvancedAt >= Thresholds.StalledAfter);
 
+    /// <summary>Null if unknown. Where no scheduler can be asked, as behind a firewall, a dead one is taken for the
+    /// leader if a repair does not begin, or is stalled.</summary>
+    public static bool? IsLeadingSchedulerDown(DiskAnalysis analysis)
+    {
+        var snapshot = analysis.Snapshot;
+        var mayBeDown =
+            snapshot.Scheduler.LeaderAnswers is null
+            && analysis.Services.Hosts.GetUnavailable(ServiceRecord.Scheduler).Any()
+            && snapshot.LinearizableReadUp is true
+            && snapshot.Switches.Any(entry => entry is { Key: TaskReading.DiskRepair, State: SwitchState.Enabled });
+        return mayBeDown && DoRepairsWait() ? true : analysis.Services.IsLeadingSchedulerDown();
+
+        bool DoRepairsWait() =>
+            snapshot.Disks.Disks.Any(disk => disk.State == DiskState.Repairing)
+                ? GetDisksInProgress(analysis)
+                    .Any(disk => disk.Task == TaskReading.DiskRepair && IsStalled(analysis, disk))
+                : snapshot.Disks.Disks.Any(disk =>
+                    disk.State == DiskState.Broken && snapshot.At - disk.Since >= RepairBeginsWithin
+                );
+    }
+
     public static Message DescribeOutlook(DiskAnalysis analysis, DiskProgress disk)
     {
         var off = DescribeSwitch(analysis, disk) is { } state ? Message.ForState(state) : null;
@@ -76,7 +100,7 @@ public static class ProgressFacts
     /// it.</summary>
     private static Message? FindObstacle(DiskAnalysis analysis, DiskProgress disk)
     {
-        if (analysis.Services.IsLeadingSchedulerDown() is true)
+        if (IsLeadingSchedulerDown(analysis) is true)
         {
             return Messages.WaitsForScheduler;
         }
