@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs only these test classes, whichever project they are in.
-#   tests/only.sh ChangeLogTests HelpTests
+#   tests/only.sh ThrottledLogTests HelpTests
 #   TIER=sweeps tests/only.sh CrashLoopTests    plays all cases instead of a sample
 # INCIDENT=disk-breaks with MatrixTests plays only the incidents that match, MUTATE=NoLeader with MutationTests puts faults
 # into that rule alone.
@@ -9,7 +9,7 @@ cd "$(dirname "$0")/.."
 . tests/checks.sh
 
 if [ $# -eq 0 ]; then
-  echo "which classes? tests/only.sh ChangeLogTests" >&2
+  echo "which classes? tests/only.sh ThrottledLogTests" >&2
   exit 2
 fi
 

@@ -2,7 +2,7 @@ using Clustermgr.Admin;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
 using ClustermgrExporter.Web.Api;
-using ClustermgrExporter.Web.Review;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Commands;
 
@@ -30,7 +30,7 @@ internal sealed class PeriodFlags
     public (string Span, string Query) ReadPeriod(FlagValues values)
     {
         var span = DurationText.Format(
-            values.Read<TimeSpan?>(_since, IncidentEndpoint.ParseSince) ?? FleetReview.DefaultSpan
+            values.Read<TimeSpan?>(_since, IncidentEndpoint.ParseSince) ?? FleetReport.DefaultSpan
         );
         return (
             span,

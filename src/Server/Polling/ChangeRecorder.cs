@@ -9,7 +9,7 @@ using ClustermgrExporter.Status.Verdicts;
 namespace ClustermgrExporter.Polling;
 
 /// <summary>Records each change of a cluster in its history and in the log. Not safe for concurrent calls.</summary>
-internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory history, ChangeLog log)
+internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory history, ThrottledLog log)
 {
     private static readonly TimeSpan Round = TimeSpan.FromSeconds(1);
 

@@ -7,7 +7,7 @@ namespace ClustermgrExporter.Polling;
 
 /// <summary>Publishes the latest state of one cluster with a single volatile write, so that readers never wait for a
 /// poll.</summary>
-internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory history, ChangeLog changes)
+internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory history, ThrottledLog changes)
 {
     private readonly Lock _publishing = new();
     private readonly ChangeRecorder _recorder = new(start, history, changes);
@@ -31,7 +31,7 @@ internal sealed class ClusterPublication(ClusterAnalysis start, ClusterHistory h
 
     public ClusterHistory History => history;
 
-    public ChangeLog Log => changes;
+    public ThrottledLog Log => changes;
 
     /// <summary>Publishes a new analysis. Not safe for concurrent calls.</summary>
     public void Publish(ClusterAnalysis before, ClusterAnalysis after)

@@ -200,7 +200,7 @@ internal sealed class ClusterRegistry(
                 Journal = Changes,
             };
         history.Incidents.MaxInterval = (2 * config.PollInterval) + config.Timeout;
-        var publication = new ClusterPublication(start, history, new ChangeLog(log, cluster.Name, _collectors.Clock))
+        var publication = new ClusterPublication(start, history, new ThrottledLog(log, cluster.Name, _collectors.Clock))
         {
             Previous = continues ? before!.Publication : null,
         };

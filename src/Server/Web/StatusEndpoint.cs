@@ -6,7 +6,7 @@ using ClustermgrExporter.Polling;
 using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Api;
 using ClustermgrExporter.Web.Html;
-using ClustermgrExporter.Web.Review;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web;
 
@@ -117,7 +117,7 @@ internal sealed class StatusEndpoint(
             Cluster = selected?.Cluster.Name,
             Main = new ReportTemplate
             {
-                Report = periods.CreateReport(selected, DurationText.ParseUnbounded(since) ?? FleetReview.DefaultSpan),
+                Report = periods.CreateReport(selected, DurationText.ParseUnbounded(since) ?? FleetReport.DefaultSpan),
                 Cluster = selected?.Cluster.Name,
             },
         };

@@ -29,7 +29,7 @@ internal static class Allocations
         var publication = new ClusterPublication(
             known.Analysis,
             new ClusterHistory("cluster-1", new EventSequence()),
-            new ChangeLog(Serilog.Core.Logger.None, "cluster-1", clock)
+            new ThrottledLog(Serilog.Core.Logger.None, "cluster-1", clock)
         );
         var state = new ClusterState(known.Analysis, clock, publication.Publish);
         using var transport = new AnsweringHandler(PolledCluster.LeaderStat(ServerVersion.Master2025));

@@ -39,7 +39,7 @@ internal static class PolledCluster
         var state = new ClusterPublication(
             new ClusterAnalysis(start),
             new ClusterHistory($"cluster-{number}", new EventSequence()),
-            new ChangeLog(log, $"cluster-{number}", clock)
+            new ThrottledLog(log, $"cluster-{number}", clock)
         );
         PollAsync(
                 new ClusterCollector([.. clients], new ClusterState(state.Analysis, clock, state.Publish), clock),

@@ -3,7 +3,7 @@ using ClustermgrExporter.Benchmarks.Micro;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Verdicts;
-using ClustermgrExporter.Web.Review;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Benchmarks.Serving;
 
@@ -56,8 +56,8 @@ internal static class ReportBenchmark
         );
 
         var began = time.GetTimestamp();
-        var text = ReviewText.ToMarkdown(
-            FleetReview.Create(clusters, archive, journal, now, FleetReview.DefaultSpan),
+        var text = ReportText.ToMarkdown(
+            FleetReport.Create(clusters, archive, journal, now, FleetReport.DefaultSpan),
             Language.English
         );
         var seconds = time.GetElapsedTime(began).TotalSeconds;

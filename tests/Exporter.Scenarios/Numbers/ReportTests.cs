@@ -1,7 +1,7 @@
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Web.Api;
-using ClustermgrExporter.Web.Review;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Scenarios.Numbers;
 
@@ -104,7 +104,7 @@ public sealed class ReportTests : IDisposable
         Assert.Contains("the last observation before was at", Changes.Last(), StringComparison.Ordinal);
         Assert.Contains(
             "proxy 曾拒绝连接",
-            ReviewText.ToMarkdown(Report(TimeSpan.FromDays(1)), Language.Chinese),
+            ReportText.ToMarkdown(Report(TimeSpan.FromDays(1)), Language.Chinese),
             StringComparison.Ordinal
         );
     }
@@ -193,7 +193,7 @@ public sealed class ReportTests : IDisposable
     public void WithoutAnAnswerTheReportSaysNotKnownAndTextStaysText()
     {
         Play("switch balance <b>[x](y)_z_", 60);
-        var markdown = ReviewText.ToMarkdown(Report(TimeSpan.FromDays(1)), Language.English);
+        var markdown = ReportText.ToMarkdown(Report(TimeSpan.FromDays(1)), Language.English);
         Restart(downSeconds: 10, "kill 1 2 3");
 
         var cluster = Report(TimeSpan.FromDays(1)).Clusters[0];
@@ -213,7 +213,7 @@ public sealed class ReportTests : IDisposable
         _root.Delete(recursive: true);
     }
 
-    private FleetReview Report(TimeSpan span) =>
+    private FleetReport Report(TimeSpan span) =>
         new PeriodEndpoints(_exporter.Registry, _clock).CreateReport(null, span);
 
     private ExploredExporter Start()

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using ClustermgrExporter.Status.Documents;
-using ClustermgrExporter.Web.Review;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web.Api;
 
@@ -14,7 +14,7 @@ namespace ClustermgrExporter.Web.Api;
 [JsonSerializable(typeof(ClusterListDocument))]
 [JsonSerializable(typeof(ClusterResponseDocument))]
 [JsonSerializable(typeof(EventListDocument))]
-[JsonSerializable(typeof(FleetReview))]
+[JsonSerializable(typeof(FleetReport))]
 [JsonSerializable(typeof(AlertListDocument))]
 [JsonSerializable(typeof(ExporterDocument))]
 [JsonSerializable(typeof(ErrorDocument))]

@@ -1,14 +1,14 @@
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Polling;
-using ClustermgrExporter.Web.Review;
+using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Web.Api;
 
 /// <summary>Serves the changes of a period, and the report on it.</summary>
 internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider time)
 {
-    public FleetReview CreateReport(ClusterPoller? selected, TimeSpan span) =>
-        FleetReview.Create(
+    public FleetReport CreateReport(ClusterPoller? selected, TimeSpan span) =>
+        FleetReport.Create(
             selected is null ? registry.Statuses : [selected.Publication.Status],
             registry.Incidents,
             registry.Changes,
@@ -35,12 +35,12 @@ internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider tim
             context.Request.Query.ContainsKey("markdown")
                 ? new StaticResponse(
                     "text/markdown; charset=utf-8",
-                    Encoding.UTF8.GetBytes(ReviewText.ToMarkdown(CreateReport(selected, span), Language.English))
+                    Encoding.UTF8.GetBytes(ReportText.ToMarkdown(CreateReport(selected, span), Language.English))
                 )
                 {
                     CacheControl = "no-store",
                 }.WriteAsync(context)
-                : ApiDocument.WriteAsync(context, CreateReport(selected, span), ApiJsonContext.Default.FleetReview)
+                : ApiDocument.WriteAsync(context, CreateReport(selected, span), ApiJsonContext.Default.FleetReport)
         );
 
     private Task ServeAsync(HttpContext context, string[] parameters, Func<ClusterPoller?, TimeSpan, Task> serve)
@@ -48,7 +48,7 @@ internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider tim
         var query = context.Request.Query;
         var (span, invalid) = (string?)query["since"] is { } text
             ? IncidentEndpoint.ParseSince(text)
-            : FleetReview.DefaultSpan;
+            : FleetReport.DefaultSpan;
         if (
             (ApiEndpoints.FindUnknownParameter(query, parameters) ?? (span is null ? $"since={invalid}" : null)) is
             { } error

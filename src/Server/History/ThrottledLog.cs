@@ -5,7 +5,7 @@ namespace ClustermgrExporter.History;
 /// <summary>Logs the state changes of one cluster. A flapping subject, such as a member or a disk, is throttled: after
 /// <see cref="BurstSize"/> changes it is logged once per <see cref="WindowLength"/>, until it has been stable for a
 /// whole window.</summary>
-internal sealed class ChangeLog(ILogger log, string cluster, SteadyClock clock)
+internal sealed class ThrottledLog(ILogger log, string cluster, SteadyClock clock)
 {
     /// <summary>Changes of one subject that are logged before throttling begins: three outages and
     /// recoveries.</summary>

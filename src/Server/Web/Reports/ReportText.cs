@@ -2,23 +2,23 @@ using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 
-namespace ClustermgrExporter.Web.Review;
+namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>Puts a report into words, for Markdown and for the status page.</summary>
-internal static class ReviewText
+internal static class ReportText
 {
     private const int MaxChanges = 40,
         MaxGaps = 5;
 
-    public static Message GetTitle(FleetReview report) =>
+    public static Message GetTitle(FleetReport report) =>
         UiMessages.ReportTitle(Format(report.Period.From), Format(report.Period.To));
 
     /// <summary>Each heading with its level and its lines. Several clusters begin with one line for each.</summary>
     public static IEnumerable<(int Level, Message Heading, IEnumerable<Message> Lines)> ListSections(
-        FleetReview report
+        FleetReport report
     ) =>
         report
-            .Clusters.SelectMany<ClusterReview, (int, Message, IEnumerable<Message>)>(cluster =>
+            .Clusters.SelectMany<ClusterReport, (int, Message, IEnumerable<Message>)>(cluster =>
                 [
                     (2, Message.Verbatim(cluster.Cluster), []),
                     (3, UiMessages.ReportNow, ListCurrent(cluster)),
@@ -29,7 +29,7 @@ internal static class ReviewText
             )
             .Prepend((1, GetTitle(report), report.Clusters.Count > 1 ? report.Clusters.Select(Summarize) : []));
 
-    public static string ToMarkdown(FleetReview report, Language language)
+    public static string ToMarkdown(FleetReport report, Language language)
     {
         var text = new StringBuilder();
         foreach (var (level, heading, lines) in ListSections(report))
@@ -49,7 +49,7 @@ internal static class ReviewText
         string Escape(Message message) => IncidentMarkdown.Escape(language.Format(message));
     }
 
-    private static Message Summarize(ClusterReview cluster)
+    private static Message Summarize(ClusterReport cluster)
     {
         var incidents = HtmlText.Counted(cluster.Period.Causes.Sum(cause => cause.Incidents), "incident");
         return UiMessages.ReportLine(
@@ -59,7 +59,7 @@ internal static class ReviewText
         );
     }
 
-    private static IEnumerable<Message> ListCurrent(ClusterReview cluster) =>
+    private static IEnumerable<Message> ListCurrent(ClusterReport cluster) =>
         [
             UiMessages.Named(UiMessages.State, cluster.Words),
             .. List(UiMessages.OpenPages, cluster.Now.Pages, Describe),
@@ -87,7 +87,7 @@ internal static class ReviewText
     private static Message Describe(OpenAlert alert) =>
         UiMessages.Named(Message.Verbatim(alert.Name), Message.ForAlert(alert.Name, alert.Sentence, alert.Subject));
 
-    private static IEnumerable<Message> ListPeriod(PeriodReview period) =>
+    private static IEnumerable<Message> ListPeriod(PeriodReport period) =>
         [
             .. period.Gaps.Count == 0
                 ? [UiMessages.SeenWhole]
@@ -117,7 +117,7 @@ internal static class ReviewText
             ),
         ];
 
-    private static Message Describe(CauseReview cause) =>
+    private static Message Describe(CauseReport cause) =>
         UiMessages.IncidentsOfCause(
             cause.Incidents,
             cause.Worst.Headline,
@@ -133,7 +133,7 @@ internal static class ReviewText
             }
         );
 
-    private static IEnumerable<Message> ListChanges(PeriodReview period) =>
+    private static IEnumerable<Message> ListChanges(PeriodReport period) =>
         period.Events.Count == 0
             ? [UiMessages.NoneSeen]
             :
@@ -146,7 +146,7 @@ internal static class ReviewText
                     : [],
             ];
 
-    private static IEnumerable<Message> ListCapacity(CapacityReview space) =>
+    private static IEnumerable<Message> ListCapacity(CapacityReport space) =>
         [
             space is { UsedBytes: { } used, TotalBytes: { } total, WritableBytes: { } writable }
                 ? UiMessages.SpaceInUse(

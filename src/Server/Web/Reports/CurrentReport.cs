@@ -7,10 +7,10 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Hosts;
 
-namespace ClustermgrExporter.Web.Review;
+namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>What is open in a cluster now, as one would hand it over. A list is null if it is not known.</summary>
-internal sealed class CurrentReview(ClusterStatus status)
+internal sealed class CurrentReport(ClusterStatus status)
 {
     public IEnumerable<OpenAlert>? Pages => List(isPage: true);
 

@@ -3,15 +3,15 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Web.Api;
 
-namespace ClustermgrExporter.Web.Review;
+namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>What has happened to a cluster in a period, as far as the exporter has seen it and still holds
 /// it.</summary>
-internal sealed class PeriodReview
+internal sealed class PeriodReport
 {
     /// <param name="incidents">The cluster's stored incidents.</param>
     /// <param name="mayLackIncidents">Whether the history has reached one of its limits.</param>
-    public PeriodReview(
+    public PeriodReport(
         string cluster,
         TimeRange period,
         IEnumerable<IncidentRecord> incidents,
@@ -41,7 +41,7 @@ internal sealed class PeriodReview
             let failures = same.SelectMany(ListFailures).ToList()
             let measured = SumMinutes(failures.Where(range => !range.Estimated), period)
             orderby same.Min(incident => incident.Impact), same.Key
-            select new CauseReview(
+            select new CauseReport(
                 same.Key,
                 same.Count(),
                 measured,
@@ -63,7 +63,7 @@ internal sealed class PeriodReview
     public bool Partial => Gaps.Count > 0 || MayLackIncidents || MayLackChanges;
 
     /// <summary>The worst first.</summary>
-    public IReadOnlyList<CauseReview> Causes { get; }
+    public IReadOnlyList<CauseReport> Causes { get; }
 
     public IEnumerable<EventDocument> Changes => Events.Select(entry => new EventDocument(entry));
 
@@ -117,7 +117,7 @@ internal sealed record GapDocument(string From, string To);
 
 /// <param name="MeasuredMinutes">How long writes or reads failed, by the counters of the access services.</param>
 /// <param name="EstimatedMinutes">How much longer they failed according to a canary, or to the cluster's state.</param>
-internal sealed record CauseReview(
+internal sealed record CauseReport(
     string Cause,
     int Incidents,
     double MeasuredMinutes,

@@ -1,11 +1,11 @@
 namespace ClustermgrExporter.Tests.History;
 
-public sealed class ChangeLogTests
+public sealed class ThrottledLogTests
 {
     private readonly PollingFixture _polled = new();
     private bool _down;
 
-    public ChangeLogTests()
+    public ThrottledLogTests()
     {
         _polled.Members.Instead = (member, _, _) =>
             _down && member == "c" ? throw ScriptedMembers.Refused : Task.FromResult<(int, string)?>(null);

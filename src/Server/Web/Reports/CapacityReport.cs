@@ -3,10 +3,10 @@ using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
-namespace ClustermgrExporter.Web.Review;
+namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>The space of the blobnodes, and how long it lasts. Unknown values are null.</summary>
-internal sealed class CapacityReview(ClusterStatus status)
+internal sealed class CapacityReport(ClusterStatus status)
 {
     /// <summary>Raw bytes, with parity.</summary>
     public long? UsedBytes => Space?.Used;

@@ -4,11 +4,11 @@ using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Verdicts;
 
-namespace ClustermgrExporter.Web.Review;
+namespace ClustermgrExporter.Web.Reports;
 
 /// <summary>The report on a period, built from what the exporter holds.</summary>
 /// <param name="Clusters">The worst first.</param>
-internal sealed record FleetReview([property: JsonIgnore] TimeRange Period, IReadOnlyList<ClusterReview> Clusters)
+internal sealed record FleetReport([property: JsonIgnore] TimeRange Period, IReadOnlyList<ClusterReport> Clusters)
 {
     public static readonly TimeSpan DefaultSpan = TimeSpan.FromDays(7);
 
@@ -16,7 +16,7 @@ internal sealed record FleetReview([property: JsonIgnore] TimeRange Period, IRea
 
     public string To => JsonText.FormatTime(Period.To);
 
-    public static FleetReview Create(
+    public static FleetReport Create(
         IEnumerable<ClusterStatus> clusters,
         IncidentArchive archive,
         ChangeJournal journal,
@@ -31,22 +31,22 @@ internal sealed record FleetReview([property: JsonIgnore] TimeRange Period, IRea
             [
                 .. from status in clusters
                 let name = status.Snapshot.Cluster
-                let past = new PeriodReview(name, period, incidents[name], full(name), journal)
+                let past = new PeriodReport(name, period, incidents[name], full(name), journal)
                 orderby status.Urgency descending, past.Causes.Sum(cause =>
                     cause.MeasuredMinutes + cause.EstimatedMinutes
                 ) descending, past.Causes.Sum(cause => cause.Incidents) descending
-                select new ClusterReview(name, status.VerdictMessage, new(status), past, new(status)),
+                select new ClusterReport(name, status.VerdictMessage, new(status), past, new(status)),
             ]
         );
     }
 }
 
-internal sealed record ClusterReview(
+internal sealed record ClusterReport(
     string Cluster,
     [property: JsonIgnore] Message Words,
-    CurrentReview Now,
-    PeriodReview Period,
-    CapacityReview Capacity
+    CurrentReport Now,
+    PeriodReport Period,
+    CapacityReport Capacity
 )
 {
     public string Verdict => $"{Words}";
