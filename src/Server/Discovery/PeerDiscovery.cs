@@ -4,6 +4,7 @@ using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Sidecars;
 using ClustermgrExporter.Polling;
+using ClustermgrExporter.Storage;
 
 namespace ClustermgrExporter.Discovery;
 
@@ -273,7 +274,7 @@ internal sealed class PeerDiscovery(
             {
                 _formerNames[(peer.Node, peer.Url)] = peer.Name;
             }
-            _found = new(PeerFile.Version, $"{own.Url}", others);
+            _found = new(StoredVersion.Current, $"{own.Url}", others);
         }
         if (haveChanged || file?.IsBehind is true)
         {

@@ -7,15 +7,13 @@ namespace ClustermgrExporter.Polling;
 /// observation.</summary>
 internal sealed class ChangeFile(StorageDirectory storage, ClusterRegistry registry, TimeProvider time)
     : ClusterFile<ChangeDocument>(
-        "changes.json",
-        HistoryJson.Default.ChangeDocument,
-        storage,
+        new(storage, "changes.json", HistoryJson.Default.ChangeDocument),
         registry,
         TimeSpan.FromSeconds(10),
         time
     )
 {
-    protected override int? Revision => Registry.Changes.Revision;
+    private int? _savedRevision;
 
     protected override bool Restore()
     {
@@ -26,11 +24,18 @@ internal sealed class ChangeFile(StorageDirectory storage, ClusterRegistry regis
 
     protected override void Restore(ChangeDocument document)
     {
-        Require(document.Version == Version, $"its version is not {Version}");
         Require(document.Clusters.All(facts => facts.Values.Values.All(value => value is not null)), "a value is null");
         Registry.Changes.Restore(document);
     }
 
     protected override ChangeDocument Create() =>
         Registry.Changes.Save(Registry.Clusters.Select(poller => poller.Cluster.Name));
+
+    protected override void WriteIfDue(bool isFinal)
+    {
+        if (Registry.Changes.Revision is var revision && revision != _savedRevision)
+        {
+            _savedRevision = File.TryWrite(Create()) ? revision : null;
+        }
+    }
 }

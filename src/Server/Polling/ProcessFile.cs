@@ -17,9 +17,7 @@ internal sealed partial class ProcessJson : JsonSerializerContext;
 /// <summary>Keeps the targets of service discovery, for a cluster that is down when the exporter starts.</summary>
 internal sealed class ProcessFile(StorageDirectory storage, ClusterRegistry registry, TimeProvider time)
     : ClusterFile<ProcessDocument>(
-        "processes.json",
-        ProcessJson.Default.ProcessDocument,
-        storage,
+        new(storage, "processes.json", ProcessJson.Default.ProcessDocument),
         registry,
         TimeSpan.FromMinutes(1),
         time
@@ -27,7 +25,6 @@ internal sealed class ProcessFile(StorageDirectory storage, ClusterRegistry regi
 {
     protected override void Restore(ProcessDocument document)
     {
-        Require(document.Version == Version, $"its version is not {Version}");
         Require(
             document.Lists.SelectMany(list => list.Processes).All(process => process.Url.IsAbsoluteUri),
             "an address is not a URL"
@@ -37,7 +34,7 @@ internal sealed class ProcessFile(StorageDirectory storage, ClusterRegistry regi
 
     protected override ProcessDocument Create() =>
         new(
-            Version,
+            StoredVersion.Current,
             [
                 .. from poller in Registry.Clusters
                 from role in ProcessLists.Roles

@@ -6,7 +6,7 @@ internal static class AtomicFile
     /// a symbolic link, its target is replaced. The temporary file is removed on failure.</summary>
     /// <exception cref="IOException">The file cannot be written, or is a device.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the file or its directory is denied.</exception>
-    public static void Write(string path, ReadOnlySpan<byte> content)
+    public static void Write(string path, Action<Stream> write)
     {
         if (IsDevice(path))
         {
@@ -18,7 +18,7 @@ internal static class AtomicFile
         {
             using (var file = new FileStream(beside, FileMode.Create, FileAccess.Write))
             {
-                file.Write(content);
+                write(file);
                 file.Flush(flushToDisk: true);
             }
             File.Move(beside, path, overwrite: true);

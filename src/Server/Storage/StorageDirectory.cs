@@ -95,7 +95,9 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
 
     public DateTimeOffset GetWriteTime(string name) => File.GetLastWriteTimeUtc(Path.Combine(directory, name));
 
-    public bool TryWrite(string name, byte[] content)
+    public bool TryWrite(string name, byte[] content) => TryWrite(name, file => file.Write(content));
+
+    public bool TryWrite(string name, Action<Stream> write)
     {
         const string Failure = "cannot be written, so a restart would lose its newest data";
         return Try(name, Failure, Write);
@@ -108,7 +110,7 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
                 MaxWriteTime,
                 Timeout.InfiniteTimeSpan
             );
-            AtomicFile.Write(path, content);
+            AtomicFile.Write(path, write);
         }
     }
 

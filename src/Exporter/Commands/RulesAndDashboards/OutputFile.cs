@@ -16,7 +16,7 @@ internal static class OutputFile
             using var file = OpenExisting(path);
             if (file is null)
             {
-                AtomicFile.Write(path, content);
+                AtomicFile.Write(path, file => file.Write(content));
             }
             else
             {

@@ -8,19 +8,26 @@ namespace ClustermgrExporter.Alerting.State;
 /// their pending time.</summary>
 internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposable
 {
-    private const string Name = "alerts.json";
-
-    private const int Version = 1;
     private const int MaxBytes = 64 << 20;
 
     /// <summary>Limits the wait for the last write, so that a hung disk cannot block shutdown.</summary>
     private static readonly TimeSpan FinalWriteTimeout = TimeSpan.FromSeconds(2);
 
+    private readonly StateFile<SavedAlerts> _file = new(
+        storage,
+        "alerts.json",
+        SavedAlertsJson.Default.SavedAlerts,
+        MaxBytes
+    )
+    {
+        Consequence = "all alerts start from scratch",
+    };
+
     private string _saved = "";
     private double _savedAtSeconds = double.NegativeInfinity;
 
     /// <summary>Whether the storage directory is locked by this process and the state file has no I/O error.</summary>
-    public bool IsWritable => storage.TryLock() && !storage.Problems.ContainsKey(Name);
+    public bool IsWritable => _file is { IsOwned: true, HasProblem: false };
 
     /// <summary>Completes when the latest write has succeeded or failed.</summary>
     public Task Written { get; private set; } = Task.CompletedTask;
@@ -48,22 +55,22 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
         );
         changes += sends;
         var isRecent = now - _savedAtSeconds < SavedAlerts.SaveInterval.TotalSeconds;
-        if (!storage.TryLock() || !Written.IsCompleted || (IsWritable && changes == _saved && isRecent))
+        if (!_file.IsOwned || !Written.IsCompleted || (IsWritable && changes == _saved && isRecent))
         {
             return;
         }
         var alerts = kept.Select(alert => SavedAlert.Create(alert, now, wall));
-        var state = new SavedAlerts(Version, wall, sends, [.. alerts])
+        var state = new SavedAlerts(StoredVersion.Current, wall, sends, [.. alerts])
         {
             Memory = [.. clusters.SelectMany(cluster => cluster.GetSavedSamples())],
             Past = [.. clusters.SelectMany(cluster => cluster.GetSavedSeries())],
             Sent = sent,
         };
-        var text = Serialize(state);
+        var text = _file.Serialize(state);
         if (text.Length > MaxBytes)
         {
             // The state is too large: drop the samples and keep the alerts, which matter more.
-            text = Serialize(state with { Past = [], Memory = [] });
+            text = _file.Serialize(state with { Past = [], Memory = [] });
         }
         _saved = changes;
         _savedAtSeconds = now;
@@ -74,41 +81,21 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
     private async Task WriteAsync(byte[] text)
     {
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        storage.TryWrite(Name, text);
+        _file.TryWrite(text);
     }
 
     /// <summary>Loads the saved state. Returns null if the file is missing or unusable. Of an old one, only the samples
     /// still count.</summary>
     public SavedAlerts? Load(DateTimeOffset wall)
     {
-        try
-        {
-            if (storage.Read(Name, MaxBytes) is not [_, ..] text)
-            {
-                return null;
-            }
-            var version = JsonSerializer.Deserialize(text, SavedAlertsJson.Default.SavedVersion)?.Version;
-            if (version != Version)
-            {
-                throw new JsonException($"it is of version {version}, this program writes version {Version}");
-            }
-            var saved = StoredJson.Read(text, SavedAlertsJson.Default.SavedAlerts);
-            return saved.GetOutage(wall) > SavedAlerts.MaxAge
-                ? new(Version, saved.SavedAt, Sends: false, []) { Past = saved.Past }
-                : saved;
-        }
-        catch (JsonException e)
-        {
-            ReportUnusable(e);
-            return null;
-        }
+        SavedAlerts? saved = null;
+        _file.Load(document => saved = document);
+        return saved?.GetOutage(wall) > SavedAlerts.MaxAge
+            ? new(saved.Version, saved.SavedAt, Sends: false, []) { Past = saved.Past }
+            : saved;
     }
 
-    public void ReportUnusable(Exception reason) =>
-        storage.SetAside(Name, $"{reason.Message.TrimEnd('.')}; all alerts start from scratch");
-
-    private static byte[] Serialize(SavedAlerts state) =>
-        JsonSerializer.SerializeToUtf8Bytes(state, SavedAlertsJson.Default.SavedAlerts);
+    public void ReportUnusable(Exception reason) => _file.SetAside(reason);
 }
 
 [JsonSourceGenerationOptions(
@@ -118,8 +105,5 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
     RespectRequiredConstructorParameters = true,
     UseStringEnumConverter = true
 )]
-[JsonSerializable(typeof(SavedVersion))]
 [JsonSerializable(typeof(SavedAlerts))]
 internal sealed partial class SavedAlertsJson : JsonSerializerContext;
-
-internal sealed record SavedVersion(int Version);

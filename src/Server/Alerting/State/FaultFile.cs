@@ -8,9 +8,7 @@ internal sealed record FaultDocument(int Version, ImmutableArray<SavedFaults> Cl
 /// <summary>Saves <see cref="SavedFaults"/> within five seconds of a change.</summary>
 internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry registry, TimeProvider time)
     : ClusterFile<FaultDocument>(
-        Name,
-        FaultJson.Default.FaultDocument,
-        storage,
+        new(storage, Name, FaultJson.Default.FaultDocument),
         registry,
         TimeSpan.FromSeconds(5),
         time
@@ -20,12 +18,14 @@ internal sealed class FaultFile(StorageDirectory storage, ClusterRegistry regist
 
     protected override void Restore(FaultDocument document)
     {
-        Require(document.Version == Version, $"its version is not {Version}");
         Require(document.Clusters.All(cluster => cluster.IsPlausible), "it has an impossible value");
-        var writtenAt = WrittenAt;
+        var writtenAt = File.WrittenAt;
         Registry.Restored = [.. document.Clusters.Select(cluster => cluster with { FileTime = writtenAt })];
     }
 
     protected override FaultDocument Create() =>
-        new(Version, [.. Registry.Clusters.Select(poller => SavedFaults.From(poller.Publication.Analysis))]);
+        new(
+            StoredVersion.Current,
+            [.. Registry.Clusters.Select(poller => SavedFaults.From(poller.Publication.Analysis))]
+        );
 }
