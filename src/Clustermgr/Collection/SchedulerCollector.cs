@@ -193,7 +193,10 @@ public sealed class SchedulerCollector(
             state.Apply(before =>
                 before with
                 {
-                    Scheduler = before.Scheduler with { Work = work.After(before.Scheduler.Work, at) },
+                    Scheduler = before.Scheduler with
+                    {
+                        Work = work.After(before.Scheduler.Work, at) with { Host = before.Scheduler.Host },
+                    },
                 }
             );
         }

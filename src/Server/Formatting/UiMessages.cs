@@ -508,6 +508,24 @@ internal static class UiMessages
 
     public static Message AcceptsAgain(string role) => Of($"{role} refused connections, and accepts them again");
 
+    public static Message RestartedAt(string role, string time) =>
+        Of($"{role} has restarted; it went down at {time} UTC");
+
+    public static Message RestartedAfter(string role, string time) =>
+        Of($"{role} has restarted; it went down after {time} UTC");
+
+    public static Message AcceptsAgainSince(string role, string time) =>
+        Of($"{role} refused connections, and accepts them again; it went down at {time} UTC");
+
+    public static Message NewDisk => Of($"new");
+
+    public static Message WithMoreDisks(Message first, int count, string ids) =>
+        Of($"{first}, with {count} more ({ids})");
+
+    public static Message ReadAgain(string time) => Of($"can be read again, for the first time since {time} UTC");
+
+    public static Message WatchedAgain(string time) => Of($"back in the configuration, which it left at {time} UTC");
+
     public static Message ExporterStarted(string version) => Of($"the exporter {version} has started");
 
     public static Message ExporterRestarted(string version, string time) =>
@@ -520,8 +538,6 @@ internal static class UiMessages
 
     public static Message AtSomeTimeAfter(Message change, string time) =>
         Of($"{change}, at some time after {time} UTC");
-
-    public static Message LeaderIsNow(Message member) => Of($"leader is {member}");
 
     public static Message MembersAre(string nodes) => Of($"the members are the nodes {nodes}");
 
@@ -567,6 +583,15 @@ internal static class UiMessages
 
     public static Message NotSeen(string time, string ranges) =>
         Of($"Partial: the exporter has not seen {time} of the period, or no longer holds it: {ranges}");
+
+    public static Message NotConfiguredFor(string time, string ranges) =>
+        Of($"Partial: the cluster was not in the configuration for {time}: {ranges}");
+
+    public static Message MembersUnreadFor(string time, string ranges) =>
+        Of($"Partial: no member could be read for {time}: {ranges}");
+
+    public static Message DisksUnreadFor(string time, string ranges) =>
+        Of($"Partial: the disk lists could not be read for {time}: {ranges}");
 
     public static Message SomeWereDeleted =>
         Of($"Partial: some incidents or changes may have been deleted for lack of room.");

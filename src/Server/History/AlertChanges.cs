@@ -16,7 +16,7 @@ internal static class AlertChanges
         foreach (var (key, alert) in current.Where(entry => !previous.ContainsKey(entry.Key)))
         {
             var text = Message.ForAlert(alert.Name, alert.Sentence, alert.Subject);
-            yield return new(ClusterChange.Alert, alert.Name, true, text) { Part = key.Key };
+            yield return new(EventType.Alert, alert.Name, true, text) { Part = key.Key };
         }
 
         foreach (var (key, alert) in previous.Where(entry => !current.ContainsKey(entry.Key)))
@@ -28,7 +28,7 @@ internal static class AlertChanges
             var text = alert.FiresAt is null
                 ? UiMessages.AlertResolved(alert.Name, subject)
                 : UiMessages.AlertCleared(alert.Name, subject);
-            yield return new(ClusterChange.Alert, alert.Name, false, text) { Part = key.Key };
+            yield return new(EventType.Alert, alert.Name, false, text) { Part = key.Key };
         }
     }
 
@@ -46,7 +46,7 @@ internal static class AlertChanges
         Message.ForAlert($"{page.Key.Kind}", page.Title, page.Key.Subject.Label);
 
     private static ClusterChange Create(Page page, bool isBad, Message text) =>
-        new(ClusterChange.Alert, $"{page.Key.Kind}", isBad, text) { Part = page.Key.Subject.Label };
+        new(EventType.Alert, $"{page.Key.Kind}", isBad, text) { Part = page.Key.Subject.Label };
 
     /// <summary>Alerts that are logged only once they fire, because their cause is already logged as an event or
     /// because every election makes them pending. All other alerts are logged as soon as they are pending.</summary>

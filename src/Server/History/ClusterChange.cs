@@ -3,29 +3,23 @@ using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 
-/// <param name="Kind">leader, member, quorum, disk, switch, process, exporter, clients or finding.</param>
 /// <param name="Subject">The member, disk or switch; empty for the whole cluster.</param>
 /// <param name="Bad">True for a failure; false for a recovery or a neutral change.</param>
 /// <param name="Text">Describes the event. For a disk, the text follows the disk id.</param>
-internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Message Text)
+internal sealed record ClusterChange(EventType Type, string Subject, bool Bad, Message Text)
 {
-    public const string Disk = "disk",
-        Clients = "clients",
-        Process = "process",
-        Exporter = "exporter",
-        Alert = "finding";
+    public string Kind => Type.Kind;
+
+    public bool IsAboutDisk => Kind == EventType.DiskChanged.Kind;
 
     /// <summary>The text of the event, readable without the subject in front of it.</summary>
-    public string Sentence => Kind == Disk ? $"disk {Text}" : $"{Text}";
+    public string Sentence => IsAboutDisk ? $"disk {Text}" : $"{Text}";
 
     /// <summary>How long before it was noticed the change happened.</summary>
     public TimeSpan Age { get; init; }
 
     /// <summary>Which part of the subject changed, when several parts change independently.</summary>
     public string Part { get; init; } = "";
-
-    /// <summary>Whether the change is stored in the <see cref="ChangeJournal"/>.</summary>
-    public bool IsKept { get; init; }
 
     /// <summary>The last observation before a time that the exporter has not seen, and in which the change lies; null
     /// if it saw the change.</summary>
@@ -38,5 +32,5 @@ internal sealed record ClusterChange(string Kind, string Subject, bool Bad, Mess
     public Message Words =>
         Subject.Length == 0
             ? Text
-            : UiMessages.Named(Kind == Disk ? UiMessages.DiskId(Subject) : Message.ForSubject(Subject), Text);
+            : UiMessages.Named(IsAboutDisk ? UiMessages.DiskId(Subject) : Message.ForSubject(Subject), Text);
 }

@@ -4,21 +4,18 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.History;
 
-/// <summary>The recent events of one cluster, and one sample of its statistics per minute.</summary>
+/// <summary>The events of one cluster, its incidents, and one sample of its statistics per minute.</summary>
 [JsonConverter(typeof(NeverSerialized))]
-internal sealed class ClusterHistory(string cluster, EventSequence sequence, IncidentRecorder? incidents = null)
+internal sealed class ClusterHistory(string cluster, EventLog log, IncidentRecorder? incidents = null)
 {
     /// <summary>Six hours of samples, at one per minute.</summary>
     public const int MaxSamples = 360;
 
-    public const int MaxEvents = 200;
+    /// <summary>Events up to this one are from an earlier process or poller.</summary>
+    private readonly ulong _earlierId = log.LastId;
 
-    // Event texts are truncated because they may quote a server response of any length.
-    private const int MaxSubjectLength = 120,
-        MaxSentenceLength = 480;
-
+    private readonly Lock _lock = new();
     private readonly Queue<Sample> _samples = new(MaxSamples);
-    private readonly Queue<ClusterEvent> _events = new();
 
     /// <summary>The samples on both sides of each time at which values became unknown or known again.</summary>
     private readonly Queue<Sample> _edges = new();
@@ -27,48 +24,35 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
 
     public IncidentRecorder Incidents { get; } = incidents ?? new(cluster, _ => { });
 
-    /// <summary>Keeps the changes across restarts; null to keep none.</summary>
-    public ChangeJournal? Journal { get; init; }
+    public ClusterFacts Facts
+    {
+        get;
+        set
+        {
+            if (!ReferenceEquals(field, value))
+            {
+                log.SetFacts(cluster, field = value);
+            }
+        }
+    } = log.Watch(cluster);
 
     /// <summary>The offset that converts the stored monotonic times to wall-clock time.</summary>
     private TimeSpan _wallOffset;
 
     /// <param name="at">The time of the change on the monotonic clock.</param>
-    public void Add(ClusterChange change, DateTimeOffset at)
-    {
-        var kept = change with
-        {
-            Subject = Truncate(change.Subject, MaxSubjectLength),
-            Text = $"{change.Text}" is { Length: > MaxSentenceLength } text
-                ? Message.Verbatim(Truncate(text, MaxSentenceLength))
-                : change.Text,
-        };
-        lock (sequence.Gate)
-        {
-            if (_events.Count == MaxEvents)
-            {
-                _events.Dequeue();
-            }
-            var entry = new ClusterEvent(sequence.Next(at), at, cluster, kept);
-            _events.Enqueue(entry);
-            if (change.IsKept)
-            {
-                Journal?.Add(entry with { At = at + _wallOffset });
-            }
-        }
-    }
+    public void Add(ClusterChange change, DateTimeOffset at) => log.Add(cluster, change, at, _wallOffset);
 
     /// <summary>Stores a sample unless the current minute already has one.</summary>
     public void Add(ClusterAnalysis analysis)
     {
-        _wallOffset = analysis.Snapshot.WallClockOffset;
+        log.WallOffset = _wallOffset = analysis.Snapshot.WallClockOffset;
         var minute = analysis.Snapshot.At.UtcTicks / TimeSpan.TicksPerMinute;
         if (minute <= _minute || !analysis.Snapshot.PolledOnce)
         {
             return;
         }
         _minute = minute;
-        lock (sequence.Gate)
+        lock (_lock)
         {
             if (_samples.Count == MaxSamples)
             {
@@ -82,7 +66,7 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
     public void MarkGaps(ClusterAnalysis analysis)
     {
         var sample = Sample.FromAnalysis(analysis);
-        lock (sequence.Gate)
+        lock (_lock)
         {
             if (_lastObserved is { } last && !last.KnowsTheSameAs(sample))
             {
@@ -100,7 +84,7 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
     /// <summary>Returns <see cref="Samples"/> together with the edges of their gaps.</summary>
     public ImmutableArray<Sample> GetPlotted()
     {
-        lock (sequence.Gate)
+        lock (_lock)
         {
             var all = _samples.Concat(_edges).OrderBy(sample => sample.At);
             return [.. all.Select(sample => sample with { At = sample.At + _wallOffset })];
@@ -112,30 +96,17 @@ internal sealed class ClusterHistory(string cluster, EventSequence sequence, Inc
     /// <summary>Returns the samples, oldest first, with wall-clock times.</summary>
     public ImmutableArray<Sample> Samples()
     {
-        lock (sequence.Gate)
+        lock (_lock)
         {
             return [.. _samples.Select(sample => sample with { At = sample.At + _wallOffset })];
         }
     }
 
-    /// <summary>Returns <see cref="Events"/> together with the stored changes, in the order of their IDs.</summary>
-    public IEnumerable<ClusterEvent> EventsAndChanges(ulong after = 0) =>
-        Events(after)
-            .UnionBy((Journal?.List(cluster) ?? []).Where(entry => entry.Id > after), entry => entry.Id)
-            .OrderBy(entry => entry.Id);
+    /// <summary>Returns <see cref="Events"/>, the stored changes and the exporter's own, in the order of their
+    /// IDs.</summary>
+    public IEnumerable<ClusterEvent> EventsAndChanges() => log.List([cluster]);
 
-    /// <summary>Returns the events after an event ID, oldest first, with wall-clock times.</summary>
-    public ImmutableArray<ClusterEvent> Events(ulong after = 0)
-    {
-        lock (sequence.Gate)
-        {
-            return
-            [
-                .. _events.Where(entry => entry.Id > after).Select(entry => entry with { At = entry.At + _wallOffset }),
-            ];
-        }
-    }
-
-    private static string Truncate(string text, int maxLength) =>
-        text.Length <= maxLength ? text : $"{text.AsSpan(0, maxLength)}…";
+    /// <summary>Returns the events of this history after an event ID, oldest first.</summary>
+    public ImmutableArray<ClusterEvent> Events(ulong after = 0) =>
+        [.. log.List([cluster], Math.Max(after, _earlierId)).Where(entry => entry.Cluster == cluster)];
 }

@@ -42,6 +42,9 @@ internal sealed record IncidentRecord(
     /// <summary>Stored records without a fault have it only in their title.</summary>
     public string GetFault() => Fault ?? Title.Split(": ", 2)[^1];
 
+    /// <summary>A finished incident after the period was recorded by a clock that ran ahead.</summary>
+    public bool Overlaps(TimeRange period) => Ongoing || (End >= period.From && Begin <= period.To);
+
     /// <summary>Returns how long writes have failed in all; null if they never did.</summary>
     public TimeSpan? GetWritesFailedFor() =>
         WriteFailures.IsEmpty ? null : TimeSpan.FromTicks(WriteFailures.Sum(range => (range.To - range.From).Ticks));

@@ -268,7 +268,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
 
     private static ClusterChange Describe(ClientAnswer answer, string part, Message requests) =>
         new(
-            ClusterChange.Clients,
+            EventType.Clients,
             "",
             answer.Answer != ClientCan.Yes,
             answer.Answer switch

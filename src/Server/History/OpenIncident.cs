@@ -161,17 +161,18 @@ internal sealed class OpenIncident(IncidentRecord record)
         foreach (var (id, at, _, change) in history.Events(_lastEvent))
         {
             _lastEvent = id;
-            // Skip alert and client events: the incident record has separate lists for them.
-            if (at >= Record.Begin - LeadTime && change.Kind is not (ClusterChange.Alert or ClusterChange.Clients))
+            // The record has separate lists for alerts and clients, and an old repair is no part of it.
+            var isListed = change.Type == EventType.Alert || change.Type == EventType.Clients;
+            if (at >= Record.Begin - LeadTime && !isListed && (change.Type != EventType.DiskSeen || change.Bad))
             {
                 Add(
                     at,
-                    change.Kind == ClusterChange.Disk
+                    change.IsAboutDisk
                         ? UiMessages.Followed(UiMessages.DiskId(change.Subject), change.Text)
                         : change.Words
                 );
                 if (
-                    change is { Kind: ClusterChange.Disk, Bad: true }
+                    change is { IsAboutDisk: true, Bad: true }
                     && FaultAreas.IsAboutDisks(Record.Cause)
                     && (change.Part.Length == 0 || Culprits.Contains(change.Subject))
                 )

@@ -29,22 +29,14 @@ internal sealed record StoredChange(
             entry.Change.FailedOn
         );
 
+    public int CountBytes() => JsonSerializer.SerializeToUtf8Bytes(this, HistoryJson.Default.StoredChange).Length;
+
     public ClusterEvent ToEvent() =>
-        new(
-            Id,
-            At,
-            Cluster,
-            new(Kind, Subject, Bad, Text)
-            {
-                After = After,
-                FailedOn = FailedOn,
-                IsKept = true,
-            }
-        );
+        new(Id, At, Cluster, new(EventType.Of(this), Subject, Bad, Text) { After = After, FailedOn = FailedOn });
 }
 
 internal sealed record ChangeDocument(
     int Version,
-    ImmutableArray<ClusterFacts> Clusters,
+    ImmutableArray<StoredFacts> Clusters,
     ImmutableArray<StoredChange> Changes
 );

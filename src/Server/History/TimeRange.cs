@@ -8,4 +8,7 @@ internal sealed record TimeRange(DateTimeOffset From, DateTimeOffset To)
     /// from the state of the cluster.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Estimated { get; init; }
+
+    public static TimeRange Last(TimeSpan span, DateTimeOffset now) =>
+        new(span < now - DateTimeOffset.UnixEpoch ? now - span : DateTimeOffset.UnixEpoch, now);
 }

@@ -253,7 +253,7 @@ internal sealed class ActiveConfig : IAsyncDisposable
         }
         if (isFullReload)
         {
-            _registry.Changes.AddReload();
+            _registry.EventLog.AddReload();
         }
         _config = config;
         _files.IsValid = true;

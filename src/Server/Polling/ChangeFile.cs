@@ -18,22 +18,22 @@ internal sealed class ChangeFile(StorageDirectory storage, ClusterRegistry regis
     protected override bool Restore()
     {
         var isReadable = base.Restore();
-        Registry.Changes.AddStart(Registry.Incidents.Recorders.Max(recorder => recorder.Save()?.ObservedAt));
+        Registry.EventLog.AddStart(Registry.Incidents.Recorders.Max(recorder => recorder.Save()?.ObservedAt));
         return isReadable;
     }
 
     protected override void Restore(ChangeDocument document)
     {
         Require(document.Clusters.All(facts => facts.Values.Values.All(value => value is not null)), "a value is null");
-        Registry.Changes.Restore(document);
+        Registry.EventLog.Restore(document);
     }
 
     protected override ChangeDocument Create() =>
-        Registry.Changes.Save(Registry.Clusters.Select(poller => poller.Cluster.Name));
+        Registry.EventLog.Save(Registry.Clusters.Select(poller => poller.Cluster.Name));
 
     protected override void WriteIfDue(bool isFinal)
     {
-        if (Registry.Changes.Revision is var revision && revision != _savedRevision)
+        if (Registry.EventLog.Revision is var revision && revision != _savedRevision)
         {
             _savedRevision = File.TryWrite(Create()) ? revision : null;
         }

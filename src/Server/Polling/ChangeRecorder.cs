@@ -1,7 +1,7 @@
 using Clustermgr.Analysis;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
-using Clustermgr.Sources.Stat;
+using Clustermgr.Sources;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Verdicts;
@@ -16,8 +16,6 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
     /// <summary>A longer pause between two polls, beyond their interval, is a time that was not observed.</summary>
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(2);
 
-    private readonly RestartWatch _restarts = new();
-    private bool _knowsAllFacts;
     private ClusterAnalysis _analysis = start;
     private PageList _paged = start.Memory.Paging;
     private bool _hasChanged = true;
@@ -28,9 +26,14 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
 
     public void Record(ClusterAnalysis before, ClusterAnalysis after)
     {
-        var found = ClusterChanges.Between(before, after);
-        found.AddRange(_restarts.Find(before.Snapshot, after.Snapshot));
-        found.AddRange(ObserveFacts(before, after, hasChanged: found.Count > 0));
+        var pause = FindPause(before.Snapshot, after.Snapshot);
+        var known = pause?.After is { } seenAt
+            ? history.Facts.Doubt(GapKind.Exporter, seenAt, before.Snapshot.At)
+            : history.Facts;
+        var previous = new ClusterObservation(before, known);
+        var current = previous.Next(after);
+        var found = ClusterChanges.Between(previous, current);
+        found.AddRange(pause is null ? [] : [pause]);
         if ((after.Snapshot.At - _unobservedSince)?.Duration() >= Round)
         {
             ObserveClients();
@@ -38,6 +41,8 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
         _analysis = after;
         history.Add(after);
         Add(found);
+        // After the changes: a save in between must not have the new state without them.
+        history.Facts = current.Facts;
         _unobservedSince ??= after.Snapshot.At;
         var isNews = found.Count > 0 || before.Snapshot.PolledOnce != after.Snapshot.PolledOnce;
         _hasChanged |= isNews;
@@ -65,30 +70,15 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
         return Interlocked.Exchange(ref _hasChanged, false);
     }
 
-    private List<ClusterChange> ObserveFacts(ClusterAnalysis before, ClusterAnalysis after, bool hasChanged)
+    private ClusterChange? FindPause(ClusterSnapshot old, ClusterSnapshot now)
     {
-        var (old, now) = (before.Snapshot, after.Snapshot);
-        var haveMembersChanged =
-            old.Members != now.Members
-            && !old.Members.Zip(now.Members).All(pair => HaveSamePeers(pair.First, pair.Second));
-        var changes =
-            hasChanged || haveMembersChanged || !_knowsAllFacts
-                ? history.Journal?.Observe(now, out _knowsAllFacts) ?? []
-                : [];
-        if (old.PolledOnce && now.WallClockAt - old.WallClockAt > history.Incidents.MaxInterval + MaxPause)
-        {
-            var pause = now.WallClockAt - old.WallClockAt;
-            var text = UiMessages.ExporterPaused(DurationText.FormatRough(pause));
-            var since = pause < IncidentArchive.MaxAge ? old.WallClockAt : now.WallClockAt - IncidentArchive.MaxAge;
-            changes.Add(new(ClusterChange.Exporter, "", false, text) { IsKept = true, After = since });
-        }
-        return changes;
-
-        static bool HaveSamePeers(MemberRecord first, MemberRecord second) =>
-            ReferenceEquals(first.Reading, second.Reading)
-            || (first.Reading?.Raft.Peers ?? [])
-                .Select(peer => (peer.Id, peer.Learner))
-                .SequenceEqual((second.Reading?.Raft.Peers ?? []).Select(peer => (peer.Id, peer.Learner)));
+        var pause = now.WallClockAt - old.WallClockAt;
+        return old.PolledOnce && pause > history.Incidents.MaxInterval + MaxPause
+            ? new(EventType.Gap, "", false, UiMessages.ExporterPaused(DurationText.FormatRough(pause)))
+            {
+                After = pause < IncidentArchive.MaxAge ? old.WallClockAt : now.WallClockAt - IncidentArchive.MaxAge,
+            }
+            : null;
     }
 
     /// <summary>Records whether clients can write and read. That runs most stages of the analysis, so routine responses

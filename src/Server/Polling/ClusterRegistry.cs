@@ -45,11 +45,9 @@ internal sealed class ClusterRegistry(
 
     public PartitionDetector Partition => field ??= new(() => Clusters, time);
 
-    public EventSequence EventSequence { get; } = new();
+    public EventLog EventLog { get; } = new(time);
 
     public IncidentArchive Incidents { get; } = new(time);
-
-    public ChangeJournal Changes => LazyInitializer.EnsureInitialized(ref field, () => new(EventSequence, time));
 
     public ProcessLists Processes { get; } = new();
 
@@ -122,6 +120,7 @@ internal sealed class ClusterRegistry(
         }
         (Links, Restored) = (config.Links, []);
         Incidents.Keep(_pollers.Keys);
+        EventLog.Keep(_pollers.Keys);
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);
         var unwatched = change
             .Removed.Select(removed => old[removed].Poller.Publication.Status)
@@ -193,12 +192,13 @@ internal sealed class ClusterRegistry(
             || (before?.Cluster.OwnMember is { } own && cluster.Members.Contains(own));
         var start = _collectors.CreateAnalysis(cluster, config, before?.Publication.Analysis, out var continues, same);
         start = Restored.FirstOrDefault(saved => saved.Cluster == cluster.Name)?.Restore(start) ?? start;
+        if (before is not null && !continues)
+        {
+            EventLog.Replace(cluster.Name);
+        }
         var history = continues
             ? before!.Publication.History
-            : new ClusterHistory(cluster.Name, EventSequence, Incidents.GetRecorder(cluster.Name))
-            {
-                Journal = Changes,
-            };
+            : new ClusterHistory(cluster.Name, EventLog, Incidents.GetRecorder(cluster.Name));
         history.Incidents.MaxInterval = (2 * config.PollInterval) + config.Timeout;
         var publication = new ClusterPublication(start, history, new ThrottledLog(log, cluster.Name, _collectors.Clock))
         {

@@ -12,17 +12,8 @@ internal static class FleetQueries
         /// <summary>Returns the events after an event ID, newest first. A null poller selects all clusters.</summary>
         public ImmutableArray<ClusterEvent> Events(ClusterPoller? selected, ulong after, int limit)
         {
-            lock (registry.EventSequence.Gate)
-            {
-                return
-                [
-                    .. (selected is null ? registry.Clusters : [selected])
-                        .SelectMany(poller => poller.Publication.History.EventsAndChanges(after))
-                        .DistinctBy(entry => entry.Id)
-                        .OrderByDescending(entry => entry.Id)
-                        .Take(limit),
-                ];
-            }
+            var names = (selected is null ? registry.Clusters : [selected]).Select(poller => poller.Cluster.Name);
+            return [.. Enumerable.Reverse(registry.EventLog.List(names, after)).Take(limit)];
         }
 
         /// <summary>Lists local failures of the exporter that prevent it from probing hosts.</summary>

@@ -77,7 +77,7 @@ internal sealed class SchedulerAnswers(SimulationState state)
 
     private SimulatedAnswer ListMetrics(SimulatedService service)
     {
-        var text = "";
+        var text = $"process_start_time_seconds {service.StartedAt?.ToUnixTimeSeconds() ?? 1}\n";
         if (service == Scheduler.Leader)
         {
             text += string.Concat(

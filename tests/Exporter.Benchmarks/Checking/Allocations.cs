@@ -28,7 +28,7 @@ internal static class Allocations
         var clock = new SteadyClock(time);
         var publication = new ClusterPublication(
             known.Analysis,
-            new ClusterHistory("cluster-1", new EventSequence()),
+            new ClusterHistory("cluster-1", new(TimeProvider.System)),
             new ThrottledLog(Serilog.Core.Logger.None, "cluster-1", clock)
         );
         var state = new ClusterState(known.Analysis, clock, publication.Publish);

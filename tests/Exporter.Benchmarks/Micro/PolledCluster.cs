@@ -38,7 +38,7 @@ internal static class PolledCluster
         var log = Serilog.Core.Logger.None;
         var state = new ClusterPublication(
             new ClusterAnalysis(start),
-            new ClusterHistory($"cluster-{number}", new EventSequence()),
+            new ClusterHistory($"cluster-{number}", new(TimeProvider.System)),
             new ThrottledLog(log, $"cluster-{number}", clock)
         );
         PollAsync(

@@ -16,7 +16,7 @@ internal static class ReportBenchmark
     {
         var time = TimeProvider.System;
         var now = time.GetUtcNow();
-        var (archive, journal) = (new IncidentArchive(time), new ChangeJournal(new(), time));
+        var (archive, log) = (new IncidentArchive(time), new History.EventLog(time));
         List<ClusterStatus> clusters =
         [
             .. Enumerable.Range(1, 1000).Select(number => PolledCluster.Poll(number).Status),
@@ -50,14 +50,12 @@ internal static class ReportBenchmark
             ))
         );
         past.ForEach(one =>
-            journal.Add(
-                new(0, one.At, one.Cluster, new(ClusterChange.Process, one.Id, false, UiMessages.HasRestarted("proxy")))
-            )
+            log.Add(one.Cluster, new(EventType.Restart, one.Id, false, UiMessages.HasRestarted("proxy")), one.At)
         );
 
         var began = time.GetTimestamp();
         var text = ReportText.ToMarkdown(
-            FleetReport.Create(clusters, archive, journal, now, FleetReport.DefaultSpan),
+            FleetReport.Create(clusters, archive, log, now, FleetReport.DefaultSpan),
             Language.English
         );
         var seconds = time.GetElapsedTime(began).TotalSeconds;

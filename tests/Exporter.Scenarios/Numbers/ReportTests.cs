@@ -133,12 +133,12 @@ public sealed class ReportTests : IDisposable
         for (var i = 0; i < 1000; i++)
         {
             history.Add(
-                new(ClusterChange.Process, "flapping", false, UiMessages.HasRestarted("proxy")) { IsKept = true },
+                new(EventType.Restart, "flapping", false, UiMessages.HasRestarted("proxy")),
                 _exporter.Analysis.Snapshot.At
             );
         }
 
-        Assert.Equal(ChangeJournal.MaxPerSubject + 2, Changes.Count());
+        Assert.Equal(ClusterLog.MaxPerSubject + 2, Changes.Count());
         Assert.Contains(history.EventsAndChanges(), entry => entry.Change.Subject == "balance");
         Assert.True(Report(TimeSpan.FromMinutes(1)).Clusters[0].Period.MayLackChanges);
     }
@@ -166,7 +166,7 @@ public sealed class ReportTests : IDisposable
             period.FailedDisks.SelectMany(host => host.Disks, (host, id) => $"{host.Host} {id}").Order()
         );
         Assert.True(period.Partial);
-        Assert.InRange((7 * Day) - period.Gaps.Sum(gap => (gap.To - gap.From).TotalSeconds), 1860 - 70, 1860);
+        Assert.InRange((7 * Day) - period.Unseen.Sum(gap => (gap.To - gap.From).TotalSeconds), 1860 - 70, 1860);
         Assert.Equal(["balance"], now.TasksOff);
         Assert.Equal(["20"], now.UnderWay!.Select(disk => disk.Id));
         Assert.Equal(["4", "5"], now.MayBePulled!.Select(disk => disk.Id));

@@ -119,10 +119,14 @@ public sealed class ClusterChangesTests
         );
     }
 
-    private static string[] DescribeChanges(ClusterSnapshot before, ClusterSnapshot after) =>
+    private static string[] DescribeChanges(ClusterSnapshot before, ClusterSnapshot after)
+    {
+        var known = new ClusterObservation(new(Of("a")), ClusterFacts.None).Next(new(before));
+        return
         [
             .. ClusterChanges
-                .Between(new ClusterAnalysis(before), new ClusterAnalysis(after))
+                .Between(known, known.Next(new(after)))
                 .Select(change => $"{change.Kind} {change.Subject}: {change.Sentence}"),
         ];
+    }
 }

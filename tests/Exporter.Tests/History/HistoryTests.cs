@@ -12,7 +12,7 @@ public sealed class HistoryTests
     [Fact]
     public void HistoryKeepsOneSampleAMinuteForSixHours()
     {
-        var history = new ClusterHistory("prod", _sequence);
+        var history = new ClusterHistory("prod", new(new ManualClock()));
         var analysis = ClusterDiagram.Cluster("1L 2 3");
         for (var second = 0; second < 1000 * 60; second += 20)
         {
@@ -27,11 +27,16 @@ public sealed class HistoryTests
     [Fact]
     public void HistoryEvictsTheOldestEventsAndTruncatesLongTexts()
     {
-        var history = new ClusterHistory("prod", _sequence);
+        var history = new ClusterHistory("prod", new(new ManualClock()));
         for (var i = 0; i < 500; i++)
         {
             history.Add(
-                new ClusterChange("disk", $"{i}{new string('…', 5000)}", true, Message.Verbatim(new string('x', 5000))),
+                new ClusterChange(
+                    EventType.DiskSeen,
+                    $"{i}{new string('…', 5000)}",
+                    true,
+                    Message.Verbatim(new string('x', 5000))
+                ),
                 StartTime.AddSeconds(i)
             );
         }

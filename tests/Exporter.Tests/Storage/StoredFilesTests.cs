@@ -221,7 +221,7 @@ public sealed class StoredFilesTests
         (string File, bool IsUsed)[] files =
         [
             ("alerts", exporter.Alerts!.GetValueOrDefault("DiskNotReplaced 7")?.Since < start.AddMinutes(-1)),
-            ("changes", exporter.Registry.Changes.List("prod").Exists(entry => entry.At < start.AddMinutes(-1))),
+            ("changes", exporter.Registry.EventLog.List(["prod"]).Exists(entry => entry.At < start.AddMinutes(-1))),
             (
                 "faults",
                 exporter.Analysis.Paging.Open.Any(page => page.Key.Kind == PageKind.DiskHung && page.Since < start)

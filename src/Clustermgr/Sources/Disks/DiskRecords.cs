@@ -55,6 +55,15 @@ public sealed record DiskRecords
     /// missing data does not look like a healthy cluster.</summary>
     public DateTimeOffset? ReadAt { get; private init; }
 
+    /// <summary>When a round last read every list; null if none has.</summary>
+    public DateTimeOffset? ListedAt { get; private init; }
+
+    /// <summary>The first of the rounds since then, in each of which a list has failed; null without one.</summary>
+    public DateTimeOffset? UnreadSince { get; private init; }
+
+    /// <summary>The time from the first to the last of those rounds.</summary>
+    public TimeSpan UnreadFor { get; private init; }
+
     /// <summary>Whether <see cref="FailedAt"/> has every disk that has failed so far.</summary>
     public bool KnowsAllFailures => OnceWhole.Contains(DiskState.Repairing) && OnceWhole.Contains(DiskState.Repaired);
 
@@ -138,10 +147,10 @@ public sealed record DiskRecords
         var failed = next
             .All.Where(disk => disk.State is DiskState.Broken or DiskState.Repairing or DiskState.Repaired)
             .ToList();
-        var known =
-            round.Count < DiskStates.Listed.Length
-                ? FailedAt
-                : FailedAt.RemoveRange(FailedAt.Keys.Except(failed.Select(disk => disk.Disk.Id)));
+        var hasFailed = round.Count < DiskStates.Listed.Length;
+        var known = hasFailed
+            ? FailedAt
+            : FailedAt.RemoveRange(FailedAt.Keys.Except(failed.Select(disk => disk.Disk.Id)));
         return next with
         {
             FailedAt = known.AddRange(
@@ -150,6 +159,9 @@ public sealed record DiskRecords
                 let isNew = disk.State != DiskState.Repaired || OnceWhole.Contains(disk.State)
                 select KeyValuePair.Create(disk.Disk.Id, isNew ? at : (DateTimeOffset?)null)
             ),
+            ListedAt = hasFailed ? ListedAt : at,
+            UnreadSince = hasFailed ? UnreadSince ?? at : null,
+            UnreadFor = hasFailed ? at - (UnreadSince ?? at) : default,
             OnceWhole = OnceWhole.Union(next.Lists.Keys.Where(next.IsWhole)),
             Counts = Counts
                 .RemoveRange(next.Lists.Keys)

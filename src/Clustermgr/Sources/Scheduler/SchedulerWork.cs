@@ -17,6 +17,12 @@ public sealed record SchedulerWork(KeyValuePair<string, long>[] MovedBytes, KeyV
 
     public DateTimeOffset ReadAt { get; init; }
 
+    /// <summary>The URL of the scheduler.</summary>
+    public string Host { get; init; } = "";
+
+    /// <summary>In Unix seconds, by the scheduler's clock; 0 if it does not say.</summary>
+    public double StartedAt { get; private init; }
+
     /// <summary>Null if the lags are old. After Kafka has hung, a scheduler reads no offsets until it
     /// restarts.</summary>
     public KeyValuePair<string, long>[]? Backlog => FrozenReads < MaxFrozenReads ? Lags : null;
@@ -46,10 +52,11 @@ public sealed record SchedulerWork(KeyValuePair<string, long>[] MovedBytes, KeyV
     {
         SortedDictionary<string, long> moved = new(StringComparer.Ordinal),
             backlog = new(StringComparer.Ordinal);
-        var (offsets, handled) = (default(double?), 0.0);
+        var (offsets, handled, startedAt) = (default(double?), 0.0, 0.0);
         foreach (var range in utf8.Span.Split((byte)'\n'))
         {
             var line = utf8.Span[range];
+            startedAt = line.StartsWith("process_start_time_seconds "u8) ? FindValue(line) ?? 0 : startedAt;
             if (line.StartsWith("scheduler_task_data_size{"u8))
             {
                 Add(moved, FindLabel(line, "task_type=\""u8), FindValue(line));
@@ -72,7 +79,12 @@ public sealed record SchedulerWork(KeyValuePair<string, long>[] MovedBytes, KeyV
                 handled += FindValue(line) ?? 0;
             }
         }
-        return new([.. moved.Take(MaxTasks)], [.. backlog.Take(MaxTopics)]) { Offsets = offsets, Handled = handled };
+        return new([.. moved.Take(MaxTasks)], [.. backlog.Take(MaxTopics)])
+        {
+            Offsets = offsets,
+            Handled = handled,
+            StartedAt = startedAt,
+        };
 
         static void Add(SortedDictionary<string, long> sums, ReadOnlySpan<byte> label, double? value)
         {

@@ -16,7 +16,7 @@ internal sealed class ClusterWithHistory(ClusterStatus status, ClusterHistory? h
 
     [JsonPropertyOrder(2)]
     public IEnumerable<EventDocument>? Events =>
-        history?.EventsAndChanges().Reverse().Take(ClusterHistory.MaxEvents).Select(entry => new EventDocument(entry));
+        history?.EventsAndChanges().Reverse().Take(ClusterLog.MaxRecent).Select(entry => new EventDocument(entry));
 }
 
 /// <summary>The per-minute samples of the last hours, oldest first.</summary>

@@ -33,7 +33,8 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
             : cluster is not null && registry.Find(cluster) is null
                 ? registry.DescribeUnknown(cluster, $"{ApiEndpoints.Clusters} lists them all")
             : null;
-        var recent = found.Where(incident => incident.Ongoing || time.GetUtcNow() - incident.End <= since);
+        var period = TimeRange.Last(since.Value, time.GetUtcNow());
+        var recent = found.Where(incident => incident.Overlaps(period));
         return missing is not null
             ? ApiDocument.WriteErrorAsync(context, StatusCodes.Status404NotFound, missing)
             : ApiDocument.WriteAsync(

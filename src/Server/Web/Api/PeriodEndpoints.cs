@@ -1,4 +1,5 @@
 using ClustermgrExporter.Formatting;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Polling;
 using ClustermgrExporter.Web.Reports;
 
@@ -11,7 +12,7 @@ internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider tim
         FleetReport.Create(
             selected is null ? registry.Statuses : [selected.Publication.Status],
             registry.Incidents,
-            registry.Changes,
+            registry.EventLog,
             time.GetUtcNow(),
             span
         );
@@ -19,10 +20,7 @@ internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider tim
     public Task ServeChangesAsync(HttpContext context) => ServeAsync(context, ["cluster", "since"], (selected, span) =>
         {
             var now = time.GetUtcNow();
-            var changes = registry
-                .Changes.List(selected?.Cluster.Name)
-                .Where(entry => now - entry.At <= span)
-                .OrderByDescending(entry => (entry.At, entry.Id));
+            var changes = registry.EventLog.ListChanges(selected?.Cluster.Name, TimeRange.Last(span, now));
             return ApiDocument.WriteAsync(
                 context,
                 new EventListDocument(JsonText.FormatTime(now), [.. changes.Select(entry => new EventDocument(entry))]),

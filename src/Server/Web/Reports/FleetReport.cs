@@ -19,19 +19,19 @@ internal sealed record FleetReport([property: JsonIgnore] TimeRange Period, IRea
     public static FleetReport Create(
         IEnumerable<ClusterStatus> clusters,
         IncidentArchive archive,
-        ChangeJournal journal,
+        EventLog log,
         DateTimeOffset now,
         TimeSpan span
     )
     {
-        var period = new TimeRange(span < now - DateTimeOffset.UnixEpoch ? now - span : DateTimeOffset.UnixEpoch, now);
+        var period = TimeRange.Last(span, now);
         var (incidents, full) = (archive.List().ToLookup(incident => incident.Cluster), archive.FindFull());
         return new(
             period,
             [
                 .. from status in clusters
                 let name = status.Snapshot.Cluster
-                let past = new PeriodReport(name, period, incidents[name], full(name), journal)
+                let past = new PeriodReport(name, period, incidents[name], full(name), log)
                 orderby status.Urgency descending, past.Causes.Sum(cause =>
                     cause.MeasuredMinutes + cause.EstimatedMinutes
                 ) descending, past.Causes.Sum(cause => cause.Incidents) descending

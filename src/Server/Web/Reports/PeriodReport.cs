@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Web.Api;
@@ -16,27 +17,30 @@ internal sealed class PeriodReport
         TimeRange period,
         IEnumerable<IncidentRecord> incidents,
         bool mayLackIncidents,
-        ChangeJournal journal
+        EventLog log
     )
     {
-        var (since, dropped) = journal.GetCoverage(cluster);
-        var changes = journal.List(cluster);
+        var (since, dropped, open) = log.GetCoverage(cluster);
         var held = period.To - IncidentArchive.MaxAge;
-        Gaps = Merge(
-            [
-                new(period.From, since > held ? since : held),
-                .. from entry in changes
-                where entry.Change is { Kind: ClusterChange.Exporter, After: not null }
-                select new TimeRange(entry.Change.After!.Value, entry.At),
-            ],
-            period
-        );
-        Events = [.. changes.Where(entry => entry.At >= period.From).OrderByDescending(entry => (entry.At, entry.Id))];
+        Events = log.ListChanges(cluster, period);
+        (GapKind Kind, TimeRange Range)[] gaps =
+        [
+            (GapKind.Exporter, new(period.From, since > held ? since : held)),
+            .. from entry in Events
+            where entry.Change.Type == EventType.Gap
+            select (GapRules.FromSubject(entry.Change.Subject), new TimeRange(entry.Change.After!.Value, entry.At)),
+            .. open.Select(gap => (gap.Key, new TimeRange(gap.Value, period.To))),
+        ];
+        Unseen = Merge(gaps.Select(gap => gap.Range), period);
+        UnseenByKind = gaps.GroupBy(gap => gap.Kind, gap => gap.Range)
+            .OrderBy(same => same.Key)
+            .SelectMany(same => Merge(same, period), (same, range) => (same.Key, Range: range))
+            .ToLookup(gap => gap.Key, gap => gap.Range);
         (MayLackIncidents, MayLackChanges) = (mayLackIncidents, dropped > period.From);
         Causes =
         [
             .. from incident in incidents
-            where incident.Ongoing || incident.End >= period.From
+            where incident.Overlaps(period)
             group incident by incident.Cause into same
             let failures = same.SelectMany(ListFailures).ToList()
             let measured = SumMinutes(failures.Where(range => !range.Estimated), period)
@@ -53,14 +57,24 @@ internal sealed class PeriodReport
 
     /// <summary>The parts of the period that the exporter has not seen, or no longer holds.</summary>
     public IEnumerable<GapDocument> Unobserved =>
-        Gaps.Select(gap => new GapDocument(JsonText.FormatTime(gap.From), JsonText.FormatTime(gap.To)));
+        Unseen.Select(gap => new GapDocument(JsonText.FormatTime(gap.From), JsonText.FormatTime(gap.To)));
+
+    /// <summary>The same, by what was not seen. These can overlap.</summary>
+    public IEnumerable<SourceGapDocument> Gaps =>
+        from same in UnseenByKind
+        from gap in same
+        select new SourceGapDocument(
+            LabelNames.ToLabel(same.Key),
+            JsonText.FormatTime(gap.From),
+            JsonText.FormatTime(gap.To)
+        );
 
     public bool MayLackIncidents { get; }
 
     public bool MayLackChanges { get; }
 
     /// <summary>Whether the numbers of the period are only lower bounds.</summary>
-    public bool Partial => Gaps.Count > 0 || MayLackIncidents || MayLackChanges;
+    public bool Partial => Unseen.Count > 0 || MayLackIncidents || MayLackChanges;
 
     /// <summary>The worst first.</summary>
     public IReadOnlyList<CauseReport> Causes { get; }
@@ -76,7 +90,10 @@ internal sealed class PeriodReport
         select new FailedDisks(host.Key, [.. host.Distinct().OrderBy(id => (id.Length, id))]);
 
     [JsonIgnore]
-    internal List<TimeRange> Gaps { get; }
+    internal List<TimeRange> Unseen { get; }
+
+    [JsonIgnore]
+    internal ILookup<GapKind, TimeRange> UnseenByKind { get; }
 
     [JsonIgnore]
     internal List<ClusterEvent> Events { get; }
@@ -114,6 +131,8 @@ internal sealed class PeriodReport
 }
 
 internal sealed record GapDocument(string From, string To);
+
+internal sealed record SourceGapDocument(string Source, string From, string To);
 
 /// <param name="MeasuredMinutes">How long writes or reads failed, by the counters of the access services.</param>
 /// <param name="EstimatedMinutes">How much longer they failed according to a canary, or to the cluster's state.</param>

@@ -89,24 +89,7 @@ internal static class ReportText
 
     private static IEnumerable<Message> ListPeriod(PeriodReport period) =>
         [
-            .. period.Gaps.Count == 0
-                ? [UiMessages.SeenWhole]
-                : (Message[])
-                    [
-                        UiMessages.NotSeen(
-                            DurationText.FormatRough(
-                                TimeSpan.FromTicks(period.Gaps.Sum(gap => (gap.To - gap.From).Ticks))
-                            ),
-                            string.Join(
-                                ", ",
-                                period
-                                    .Gaps.OrderBy(gap => gap.From - gap.To)
-                                    .Take(MaxGaps)
-                                    .OrderBy(gap => gap.From)
-                                    .Select(gap => $"{Format(gap.From)} – {Format(gap.To)}")
-                            ) + (period.Gaps.Count > MaxGaps ? ", …" : "")
-                        ),
-                    ],
+            .. period.UnseenByKind.Select(Describe).DefaultIfEmpty(UiMessages.SeenWhole),
             .. period.MayLackIncidents || period.MayLackChanges ? (Message[])[UiMessages.SomeWereDeleted] : [],
             .. List(UiMessages.IncidentsOfPeriod, period.Causes, Describe, period.Partial),
             .. List(
@@ -116,6 +99,22 @@ internal static class ReportText
                 period.Partial
             ),
         ];
+
+    private static Message Describe(IGrouping<GapKind, TimeRange> gaps)
+    {
+        var time = DurationText.FormatRough(TimeSpan.FromTicks(gaps.Sum(gap => (gap.To - gap.From).Ticks)));
+        var longest = gaps.OrderBy(gap => gap.From - gap.To).Take(MaxGaps).OrderBy(gap => gap.From);
+        var ranges =
+            string.Join(", ", longest.Select(gap => $"{Format(gap.From)} – {Format(gap.To)}"))
+            + (gaps.Count() > MaxGaps ? ", …" : "");
+        return gaps.Key switch
+        {
+            GapKind.Cluster => UiMessages.NotConfiguredFor(time, ranges),
+            GapKind.Members => UiMessages.MembersUnreadFor(time, ranges),
+            GapKind.Disks => UiMessages.DisksUnreadFor(time, ranges),
+            _ => UiMessages.NotSeen(time, ranges),
+        };
+    }
 
     private static Message Describe(CauseReport cause) =>
         UiMessages.IncidentsOfCause(
