@@ -192,15 +192,15 @@ internal static class UiMessages
 
     public static Message MemberUp(ulong? node) => Of($"member up as node {node}");
 
-    public static Message MemberUpAgain(ulong? node, string time, Message outcome) =>
+    public static Message MemberUpAgain(ulong? node, Message time, Message outcome) =>
         Of($"member up again as node {node}; it was down for {time} (last error: {outcome})");
 
-    public static Message MemberStillDown(string? time, Message reason) =>
+    public static Message MemberStillDown(Message? time, Message reason) =>
         Of($"member still down after {time}; the error has changed to {reason}");
 
     public static Message MemberNeverUp(Message reason) => Of($"member down since the first poll; {reason}");
 
-    public static Message MemberWentDown(string time, Message reason) =>
+    public static Message MemberWentDown(Message time, Message reason) =>
         Of($"member down after being up for {time}; {reason}");
 
     public static Message UnknownField(string path) => Of($"its /stat response has an unknown field, {path}");
@@ -223,6 +223,8 @@ internal static class UiMessages
     public static Message StateWas(Message state, Message was) => Of($"{state}, was {was}");
 
     public static Message ForAtLeast(Message state, string time) => Of($"{state} (for at least {time})");
+
+    public static Message AtLeast(Message time) => Of($"at least {time}");
 
     public static Message DiskIs(Message state, string host, string path, string idc) =>
         Of($"is {state}: {host} {path} in {idc}");

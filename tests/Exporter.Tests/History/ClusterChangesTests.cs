@@ -10,7 +10,10 @@ public sealed class ClusterChangesTests
     {
         var up = Healthy();
         var down = up.Fails(2, Outcome.Refused, at: 65);
-        Assert.Equal(["member c: member down after being up for 1m5s; refused: as seen"], DescribeChanges(up, down));
+        Assert.Equal(
+            ["member c: member down after being up for at least 1m5s; refused: as seen"],
+            DescribeChanges(up, down)
+        );
         Assert.Equal([], DescribeChanges(down, down.Fails(2, Outcome.Refused, at: 70)));
         Assert.Equal([], DescribeChanges(down, down.Fails(2, Outcome.Timeout, at: 70)));
         var hung = down.Fails(2, Outcome.Timeout, at: 70, times: 2);
@@ -116,6 +119,21 @@ public sealed class ClusterChangesTests
         Assert.DoesNotContain( // a stale list does not mean that the disk was removed
             DescribeChanges(before, before.Says(0, Leader(1, 5, [1, 2, 3]), at: 300)),
             line => line.StartsWith("disk", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public void AStateThatDatesFromTheFirstPollHasLastedAtLeastThatLong()
+    {
+        var back = Of("a").Fails(0, Outcome.Refused).Says(0, Leader(1, 5, [1]), at: 20);
+
+        Assert.Contains(
+            "member a: member up again as node 1; it was down for at least 20s (last error: refused)",
+            DescribeChanges(Of("a").Fails(0, Outcome.Refused), back)
+        );
+        Assert.Contains(
+            "member a: member down after being up for 30s; refused: as seen",
+            DescribeChanges(back, back.Fails(0, Outcome.Refused, at: 50))
         );
     }
 

@@ -40,6 +40,9 @@ public sealed record MemberRecord
     /// <summary>When the member last changed between up and down; null before the first poll.</summary>
     public DateTimeOffset? Since { get; init; }
 
+    /// <summary>False while <see cref="Since"/> is only the time of the first poll.</summary>
+    public bool HasChanged { get; init; }
+
     /// <summary>When the member last refused a connection, as it does while it restarts; null if it never
     /// has.</summary>
     public DateTimeOffset? RefusedAt { get; init; }

@@ -66,6 +66,7 @@ public static class StatUpdates
                         ? answer.Outcome
                         : member.ReportedOutcome,
                 Since = hasUpChanged ? answer.At : member.Since,
+                HasChanged = member.HasChanged || (hasUpChanged && member.Outcome is not null),
                 RefusedAt = answer.Outcome == Outcome.Refused ? answer.At : member.RefusedAt,
                 LastRespondedAt = answer.Outcome is Outcome.Refused or Outcome.Timeout or Outcome.Dns
                     ? member.LastRespondedAt
