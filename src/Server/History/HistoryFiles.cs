@@ -82,40 +82,25 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
         {
             return false;
         }
-        using var text = new MemoryStream();
-        foreach (var line in unknown.Concat(lines))
+        return storage.TryWrite(file, text =>
         {
-            text.Write(line);
-            text.WriteByte((byte)'\n');
-        }
-        return storage.TryWrite(file, text.ToArray());
+            foreach (var line in unknown.Concat(lines))
+            {
+                text.Write(line);
+                text.WriteByte((byte)'\n');
+            }
+        });
     }
 
     /// <summary>Adds the finished incidents of a file to the archive, and returns its saved clusters.</summary>
     private List<SavedCluster> Load(string file, bool isLocked)
     {
-        if (storage.Read(file, MaxFileBytes) is not { } content)
-        {
-            return [];
-        }
         List<ArchivedIncident> finished = [];
         List<SavedCluster> clusters = [];
         List<byte[]> unknown = [];
-        foreach (var range in content.AsSpan().Split((byte)'\n'))
+        if (!storage.TryRead(file, MaxFileBytes, ReadLines))
         {
-            var text = content[range];
-            switch (text.Length == 0 ? null : HistoryLine.Parse(text))
-            {
-                case { Version: Version, Incident: { } incident }:
-                    finished.Add(new(incident, text));
-                    break;
-                case { Version: Version, Cluster: { } cluster }:
-                    clusters.Add(cluster);
-                    break;
-                case not null:
-                    unknown.Add(text);
-                    break;
-            }
+            return [];
         }
         archive.Add(finished);
         if (isLocked && (_unknownLines[file] = unknown).Count > 0)
@@ -127,5 +112,27 @@ internal sealed class HistoryFiles(StorageDirectory storage, IncidentArchive arc
             );
         }
         return clusters;
+
+        void ReadLines(Stream content)
+        {
+            // Latin-1 keeps each byte of a line as it is, also in a damaged one.
+            using var reader = new StreamReader(content, Encoding.Latin1, detectEncodingFromByteOrderMarks: false);
+            while (reader.ReadLine() is { } line)
+            {
+                var text = Encoding.Latin1.GetBytes(line);
+                switch (text.Length == 0 ? null : HistoryLine.Parse(text))
+                {
+                    case { Version: Version, Incident: { } incident }:
+                        finished.Add(new(incident, text));
+                        break;
+                    case { Version: Version, Cluster: { } cluster }:
+                        clusters.Add(cluster);
+                        break;
+                    case not null:
+                        unknown.Add(text);
+                        break;
+                }
+            }
+        }
     }
 }

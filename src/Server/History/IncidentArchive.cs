@@ -45,7 +45,8 @@ internal sealed class IncidentArchive(TimeProvider time)
         }
     }
 
-    /// <summary>Lists finished and ongoing incidents, newest first. A null cluster selects all clusters.</summary>
+    /// <summary>Lists finished and ongoing incidents, newest first. A null cluster selects all clusters.
+    /// The finished ones lack their timeline.</summary>
     public IEnumerable<IncidentRecord> List(string? cluster = null) =>
         Finished
             .Select(incident => incident.Record)
@@ -56,6 +57,15 @@ internal sealed class IncidentArchive(TimeProvider time)
                     .SelectMany(recorder => recorder.Value.Save()?.Incidents ?? [])
             )
             .OrderByDescending(record => record.Begin);
+
+    /// <summary>Completes records from <see cref="List"/>, one at a time.</summary>
+    public IEnumerable<IncidentRecord> AddTimelines(IEnumerable<IncidentRecord> records)
+    {
+        var finished = Finished.ToDictionary(incident => (incident.Record.Cluster, incident.Record.Id));
+        return records.Select(record =>
+            record.Ongoing ? record : finished.GetValueOrDefault((record.Cluster, record.Id))?.WithTimeline() ?? record
+        );
+    }
 
     /// <summary>Returns a test for whether a cluster may have lost incidents to a limit.</summary>
     public Predicate<string> FindFull()

@@ -25,9 +25,11 @@ internal sealed class MessageConverter : JsonConverter<Message>
                 reader.TokenType == JsonTokenType.String ? reader.GetString() : Read(ref reader, typeToConvert, options)
             );
         }
+        // Thousands of stored texts share a few keys and formats.
         if (
             parts is not [string key, string english, ..]
-            || new Message(key, english, [.. parts[2..]]) is var message && !CanFormat(english, message)
+            || new Message(string.Intern(key), string.Intern(english), [.. parts[2..]]) is var message
+                && !CanFormat(english, message)
         )
         {
             throw new JsonException("a text is damaged");

@@ -16,7 +16,15 @@ internal static class AtomicFile
         var beside = path + ".new";
         try
         {
-            using (var file = new FileStream(beside, FileMode.Create, FileAccess.Write))
+            using (
+                var file = new FileStream(
+                    beside,
+                    FileMode.Create,
+                    FileAccess.Write,
+                    FileShare.Read,
+                    bufferSize: 1 << 16
+                )
+            )
             {
                 write(file);
                 file.Flush(flushToDisk: true);

@@ -72,7 +72,14 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
     public byte[]? Read(string name, int maxBytes)
     {
         byte[] content = [];
-        return Try(name, "cannot be read, and is left as it is", ReadFile) ? content : null;
+        return TryRead(name, maxBytes, file => file.ReadExactly(content = new byte[file.Length])) ? content : null;
+    }
+
+    /// <summary>The same for a file that is too large to hold twice.</summary>
+    /// <returns>False if it cannot be read.</returns>
+    public bool TryRead(string name, int maxBytes, Action<Stream> read)
+    {
+        return Try(name, "cannot be read, and is left as it is", ReadFile);
 
         void ReadFile(string path)
         {
@@ -86,7 +93,7 @@ internal sealed class StorageDirectory(string directory, ILogger log) : IDisposa
                 MoveAside(path, $"it is larger than {ByteSizeText.Format(maxBytes)}");
                 return;
             }
-            file.ReadExactly(content = new byte[file.Length]);
+            read(file);
         }
     }
 

@@ -124,7 +124,9 @@ internal sealed class StatusEndpoint(
 
     private HtmlLayout CreateIncidentPage(string id)
     {
-        var incident = IncidentId.Find(registry.Incidents.List(), id) is [var only] ? only : null;
+        var incident = IncidentId.Find(registry.Incidents.List(), id) is [_] found
+            ? registry.Incidents.AddTimelines(found).Single()
+            : null;
         return new(telemetryPath)
         {
             Title = incident?.Headline ?? UiMessages.NoSuchIncident,

@@ -196,6 +196,16 @@ public sealed class HistoryFilesTests : IDisposable
         Assert.Contains(outage, _archive.List());
     }
 
+    [Fact]
+    public void ATimelineIsParsedOnlyWhenItIsAskedFor()
+    {
+        WriteSample(_state);
+        Start();
+
+        Assert.Empty(Outage.Events);
+        Assert.NotEmpty(Assert.Single(_archive.AddTimelines([Outage])).Events);
+    }
+
     private void Start() => new HistoryFiles(_storage, _archive, _clock, _log.Logger).Start();
 
     private List<string> ReadFiles() => [.. Files.Select(name => File.ReadAllText(Path.Combine(_state.Path, name)))];

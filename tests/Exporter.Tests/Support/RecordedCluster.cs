@@ -31,7 +31,8 @@ internal sealed class RecordedCluster : IDisposable
     public DateTimeOffset Now => _clock.GetUtcNow();
 
     /// <summary>The recorded incidents, oldest first.</summary>
-    public List<IncidentRecord> Incidents => [.. Polled.Registry.Incidents.List().Reverse()];
+    public List<IncidentRecord> Incidents =>
+        [.. Polled.Registry.Incidents.AddTimelines(Polled.Registry.Incidents.List()).Reverse()];
 
     public string WriteBar => Polled.Registry.Incidents.GetRecorder("prod-z0").Save()!.Writes.Minutes.TrimStart('.');
 

@@ -35,7 +35,8 @@ internal sealed partial class MeasuredRun : IDisposable
 
     public List<Second> Seconds { get; } = [];
 
-    public IEnumerable<IncidentRecord> Incidents => Exporter.Registry.Incidents.List().OrderBy(one => one.Begin);
+    public IEnumerable<IncidentRecord> Incidents =>
+        Exporter.Registry.Incidents.AddTimelines(Exporter.Registry.Incidents.List()).OrderBy(one => one.Begin);
 
     public MeasuredRun PlayUntil(int end)
     {

@@ -39,7 +39,9 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
             ? ApiDocument.WriteErrorAsync(context, StatusCodes.Status404NotFound, missing)
             : ApiDocument.WriteAsync(
                 context,
-                new IncidentList([.. recent.Select(incident => incident.WithoutWords())]),
+                new IncidentList([
+                    .. registry.Incidents.AddTimelines(recent).Select(incident => incident.WithoutWords()),
+                ]),
                 HistoryJson.Default.IncidentList
             );
     }
