@@ -38,5 +38,6 @@ internal sealed record StoredChange(
 internal sealed record ChangeDocument(
     int Version,
     ImmutableArray<StoredFacts> Clusters,
-    ImmutableArray<StoredChange> Changes
+    ImmutableArray<StoredChange> Changes,
+    DateTimeOffset? SavedAt = null
 );
