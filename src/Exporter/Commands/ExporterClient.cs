@@ -206,6 +206,7 @@ internal sealed record ApiIncident(string Harm);
 [JsonSerializable(typeof(AlertListDocument))]
 [JsonSerializable(typeof(ApiClusterList))]
 [JsonSerializable(typeof(ApiError))]
+[JsonSerializable(typeof(ClusterShare))]
 [JsonSerializable(typeof(JsonObject))]
 [JsonSerializable(typeof(ExporterDocument))]
 internal sealed partial class ExporterJson : JsonSerializerContext;

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Configuration;
+using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Terminal;
 using ClustermgrExporter.Web.Api;
@@ -45,7 +46,8 @@ internal static class HistoryCommand
                     return flags.Print(values, session, async (client, ct) =>
                         await client.GetJsonAsync($"{ApiEndpoints.Changes}?{query}", ct) is var list && isJson
                             ? CommandJson.Format(list)
-                            : FormatChanges(list["events"] as JsonArray ?? [], span)
+                            : DescribeShard(list["share"].Deserialize(ExporterJson.Default.ClusterShare))
+                                + FormatChanges(list["events"] as JsonArray ?? [], span)
                     );
                 }
                 query = incidentId is null ? query : $"id={Uri.EscapeDataString(incidentId)}";
@@ -56,13 +58,16 @@ internal static class HistoryCommand
                                 JsonSerializer.SerializeToNode(list, HistoryJson.Default.IncidentList)!.AsObject()
                             )
                     : incidentId is not null ? list => string.Concat(list.Incidents.Select(IncidentMarkdown.Format))
-                    : list => FormatTable(list, span);
+                    : list => DescribeShard(list.Share) + FormatTable(list, span);
                 return flags.Print(values, session, async (client, ct) =>
                     format(await client.GetIncidentsAsync(query, ct))
                 );
             }
         );
     }
+
+    private static string DescribeShard(ClusterShare? share) =>
+        share is null ? "" : $"{UiMessages.OnlyThisShard(share.Shard, share.Count)}\n";
 
     private static string FormatChanges(JsonArray changes, string span) =>
         changes.Count == 0

@@ -554,6 +554,9 @@ internal static class UiMessages
     public static Message ReportLine(string cluster, Message verdict, Message incidents) =>
         Of($"{cluster}: {verdict}; {incidents}");
 
+    public static Message OnlyThisShard(int shard, int count) =>
+        Of($"This is shard {shard} of {count}: the clusters of the other shards are not included.");
+
     public static Message InThePartSeen(Message incidents) => Of($"{incidents} in the part that was seen");
 
     public static Message ReportNow => Of($"Now");

@@ -54,6 +54,9 @@ internal sealed class ClusterRegistry(
     /// <summary>The faults that the previous process saved, until the first pollers have taken them over.</summary>
     public ImmutableArray<SavedFaults> Restored { private get; set; } = [];
 
+    /// <summary>Null unless other exporters poll a part of the configured clusters.</summary>
+    public ClusterShare? Share { get; private set; }
+
     public SiteLinks Links { get; private set; } = new();
 
     /// <summary>The cluster on one of whose hosts this exporter runs; null in a central exporter.</summary>
@@ -118,7 +121,7 @@ internal sealed class ClusterRegistry(
                 StringComparer.Ordinal
             );
         }
-        (Links, Restored) = (config.Links, []);
+        (Links, Share, Restored) = (config.Links, config.Share, []);
         Incidents.Keep(_pollers.Keys);
         EventLog.Keep(_pollers.Keys);
         var change = RegistryChange.Between(old.Keys, config.Clusters.Select(cluster => cluster.Name), kept);

@@ -26,7 +26,11 @@ internal static class FleetQueries
 
         /// <param name="listing">A hint on where to find all cluster names, shown if no name is similar.</param>
         public string DescribeUnknown(string name, string listing) =>
-            $"no cluster {Quoted.From(name)} is configured"
-            + WordSuggestion.Hint(name, registry.Clusters.Select(poller => poller.Cluster.Name), listing);
+            (
+                registry.Share is { } share && Shard.Owner(name, share.Count) is var owner && owner != share.Shard
+                    ? $"this is shard {share.Shard} of {share.Count}, "
+                        + $"and a cluster {Quoted.From(name)} belongs to shard {owner}"
+                    : $"no cluster {Quoted.From(name)} is configured"
+            ) + WordSuggestion.Hint(name, registry.Clusters.Select(poller => poller.Cluster.Name), listing);
     }
 }

@@ -22,31 +22,9 @@ public sealed class HistoryCommandTests
     public async Task HistoryCommandPrintsTheRecordedIncidents(string arguments, int exit, string printed)
     {
         await using var site = await StartAsync();
-        using var output = new StringWriter();
-        var session = new AdminSession(output, output, null, new Dictionary<string, string>())
-        {
-            CreateReadTransport = _ => throw new InvalidOperationException("no member is asked"),
-            CreateWriteTransport = _ => throw new InvalidOperationException("no member is asked"),
-        };
-        using var folder = new TempFolder();
-        var file = folder.Write(
-            "exporter.yaml",
-            $"clusters: [{{ name: prod, beside: http://127.0.0.1:1 }}]\n"
-                + $"links: {{ exporter: '{site.Http.BaseAddress}' }}"
-        );
-        var flags = arguments.Contains("FILE", StringComparison.Ordinal)
-            ? arguments.Replace("FILE", file, StringComparison.Ordinal)
-            : $"--exporter={site.Http.BaseAddress} {arguments}";
-        var line = $"history {flags}".TrimEnd().Split(' ');
+        var (exited, output) = await RunAsync(site, "history", arguments);
 
-        var exited = await CommandLine
-            .Parse(CommandLine.Create(() => session), line)
-            .InvokeAsync(
-                new InvocationConfiguration { ProcessTerminationTimeout = null },
-                TestContext.Current.CancellationToken
-            );
-
-        Assert.Matches(printed, $"{output}");
+        Assert.Matches(printed, output);
         Assert.Equal(exit, exited);
     }
 
@@ -64,10 +42,64 @@ public sealed class HistoryCommandTests
         await site.TextAsync("/?incident=9", HttpStatusCode.NotFound);
     }
 
+    [Theory]
+    [InlineData("history", "", 0, "^This is shard 0 of 2")]
+    [InlineData("history", "--changes", 0, "^This is shard 0 of 2")]
+    [InlineData("report", "", 0, "\n- This is shard 0 of 2")]
+    [InlineData("report", "--cluster=OTHER", 2, "this is shard 0 of 2, and a cluster .* belongs to shard 1")]
+    [InlineData("history", "--cluster=OTHER", 2, "belongs to shard 1")]
+    public async Task AShardSaysThatItHasOnlyItsOwnClusters(string command, string arguments, int exit, string printed)
+    {
+        var other = Enumerable.Range(0, 20).Select(i => $"c{i}").First(name => Shard.Owner(name, 2) == 1);
+        await using var site = await StatusSite.StartAsync(
+            new PollingFixture
+            {
+                Config = new() { Clusters = [PollingFixture.Cluster("prod", "abc")], Share = new(0, 2, 2) },
+            }
+        );
+
+        var (exited, output) = await RunAsync(
+            site,
+            command,
+            arguments.Replace("OTHER", other, StringComparison.Ordinal)
+        );
+
+        Assert.Matches(printed, output);
+        Assert.Equal(exit, exited);
+    }
+
     private static Task<StatusSite> StartAsync()
     {
         var polled = new PollingFixture();
         HistoryFilesTests.LoadSample(polled.Registry.Incidents);
         return StatusSite.StartAsync(polled);
+    }
+
+    private static async Task<(int Exit, string Output)> RunAsync(StatusSite site, string command, string arguments)
+    {
+        using var output = new StringWriter();
+        var session = new AdminSession(output, output, null, new Dictionary<string, string>())
+        {
+            CreateReadTransport = _ => throw new InvalidOperationException("no member is asked"),
+            CreateWriteTransport = _ => throw new InvalidOperationException("no member is asked"),
+        };
+        using var folder = new TempFolder();
+        var file = folder.Write(
+            "exporter.yaml",
+            $"clusters: [{{ name: prod, beside: http://127.0.0.1:1 }}]\n"
+                + $"links: {{ exporter: '{site.Http.BaseAddress}' }}"
+        );
+        var flags = arguments.Contains("FILE", StringComparison.Ordinal)
+            ? arguments.Replace("FILE", file, StringComparison.Ordinal)
+            : $"--exporter={site.Http.BaseAddress} {arguments}";
+        var line = $"{command} {flags}".TrimEnd().Split(' ');
+
+        var exited = await CommandLine
+            .Parse(CommandLine.Create(() => session), line)
+            .InvokeAsync(
+                new InvocationConfiguration { ProcessTerminationTimeout = null },
+                TestContext.Current.CancellationToken
+            );
+        return (exited, $"{output}");
     }
 }

@@ -141,7 +141,8 @@ internal sealed class ApiEndpoints(ClusterRegistry registry, string telemetryPat
             context,
             new EventListDocument(
                 FormatNewestTime(registry.Statuses),
-                [.. registry.Events(selected, after, limit).Select(entry => new EventDocument(entry))]
+                [.. registry.Events(selected, after, limit).Select(entry => new EventDocument(entry))],
+                registry.Share
             ),
             ApiJsonContext.Default.EventListDocument
         );

@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace ClustermgrExporter.Web.Api;
 
-internal sealed record EventListDocument(string? At, ImmutableArray<EventDocument> Events);
+internal sealed record EventListDocument(string? At, ImmutableArray<EventDocument> Events, ClusterShare? Share);

@@ -39,9 +39,10 @@ internal sealed class IncidentEndpoint(ClusterRegistry registry, TimeProvider ti
             ? ApiDocument.WriteErrorAsync(context, StatusCodes.Status404NotFound, missing)
             : ApiDocument.WriteAsync(
                 context,
-                new IncidentList([
-                    .. registry.Incidents.AddTimelines(recent).Select(incident => incident.WithoutWords()),
-                ]),
+                new IncidentList(
+                    [.. registry.Incidents.AddTimelines(recent).Select(incident => incident.WithoutWords())],
+                    registry.Share
+                ),
                 HistoryJson.Default.IncidentList
             );
     }

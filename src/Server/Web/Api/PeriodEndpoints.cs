@@ -15,7 +15,10 @@ internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider tim
             registry.EventLog,
             time.GetUtcNow(),
             span
-        );
+        ) with
+        {
+            Share = registry.Share,
+        };
 
     public Task ServeChangesAsync(HttpContext context) => ServeAsync(context, ["cluster", "since"], (selected, span) =>
         {
@@ -23,7 +26,11 @@ internal sealed class PeriodEndpoints(ClusterRegistry registry, TimeProvider tim
             var changes = registry.EventLog.ListChanges(selected?.Cluster.Name, TimeRange.Last(span, now));
             return ApiDocument.WriteAsync(
                 context,
-                new EventListDocument(JsonText.FormatTime(now), [.. changes.Select(entry => new EventDocument(entry))]),
+                new EventListDocument(
+                    JsonText.FormatTime(now),
+                    [.. changes.Select(entry => new EventDocument(entry))],
+                    registry.Share
+                ),
                 ApiJsonContext.Default.EventListDocument
             );
         });

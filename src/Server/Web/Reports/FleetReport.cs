@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
@@ -15,6 +16,8 @@ internal sealed record FleetReport([property: JsonIgnore] TimeRange Period, IRea
     public string From => JsonText.FormatTime(Period.From);
 
     public string To => JsonText.FormatTime(Period.To);
+
+    public ClusterShare? Share { get; init; }
 
     public static FleetReport Create(
         IEnumerable<ClusterStatus> clusters,

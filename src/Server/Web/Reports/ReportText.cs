@@ -27,7 +27,7 @@ internal static class ReportText
                     (3, UiMessages.ReportCapacity, ListCapacity(cluster.Capacity)),
                 ]
             )
-            .Prepend((1, GetTitle(report), report.Clusters.Count > 1 ? report.Clusters.Select(Summarize) : []));
+            .Prepend((1, GetTitle(report), ListOverview(report)));
 
     public static string ToMarkdown(FleetReport report, Language language)
     {
@@ -48,6 +48,12 @@ internal static class ReportText
 
         string Escape(Message message) => IncidentMarkdown.Escape(language.Format(message));
     }
+
+    private static IEnumerable<Message> ListOverview(FleetReport report) =>
+        [
+            .. report.Share is { } share ? [UiMessages.OnlyThisShard(share.Shard, share.Count)] : (Message[])[],
+            .. report.Clusters.Count > 1 ? report.Clusters.Select(Summarize) : [],
+        ];
 
     private static Message Summarize(ClusterReport cluster)
     {
