@@ -22,7 +22,7 @@ internal static class HistoryCommand
             "--changes",
             "List the changes instead: switches, leaders, members, disks and restarts."
         );
-        var flags = new PeriodFlags();
+        var flags = new PeriodFlags(OutputFlag.Create());
         return new CliCommand(
             "history",
             $"""

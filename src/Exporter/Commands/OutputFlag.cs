@@ -2,9 +2,14 @@ namespace ClustermgrExporter.Commands;
 
 internal static class OutputFlag
 {
-    public static WordOption Create()
+    /// <param name="text">What the form for people is called. "table" selects it in every command.</param>
+    public static WordOption Create(string text = "table")
     {
-        var output = Flag.Word("--output=FORMAT", "Output format: table or json (default: table).", ["table", "json"]);
+        var output = Flag.Word(
+            "--output=FORMAT",
+            $"Output format: {text} or json (default: {text}).",
+            [.. new[] { text, "table", "json" }.Distinct()]
+        );
         output.Aliases.Add("-o");
         return output;
     }

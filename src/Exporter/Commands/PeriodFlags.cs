@@ -7,7 +7,7 @@ using ClustermgrExporter.Web.Reports;
 namespace ClustermgrExporter.Commands;
 
 /// <summary>The flags of the commands that ask a running exporter about a past period.</summary>
-internal sealed class PeriodFlags
+internal sealed class PeriodFlags(WordOption output)
 {
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(10);
 
@@ -22,13 +22,17 @@ internal sealed class PeriodFlags
         "Configuration whose links.exporter names the running exporter."
     );
 
-    public WordOption Output { get; } = OutputFlag.Create();
+    public WordOption Output => output;
 
     public ImmutableArray<Option> All => [_cluster, _since, Output, _file, .. _exporter.All];
 
     /// <summary>Returns the length of the period as text, and the query that selects it and the cluster.</summary>
     public (string Span, string Query) ReadPeriod(FlagValues values)
     {
+        if (values.Repeated(_cluster).DistinctBy(given => given.Text).Count() > 1)
+        {
+            values.Errors.Add($"{_cluster.Name} takes one cluster; leave it out for all");
+        }
         var span = DurationText.Format(
             values.Read<TimeSpan?>(_since, IncidentEndpoint.ParseSince) ?? FleetReport.DefaultSpan
         );

@@ -6,7 +6,7 @@ internal static class ReportCommand
 {
     public static Command Create()
     {
-        var flags = new PeriodFlags();
+        var flags = new PeriodFlags(OutputFlag.Create("markdown"));
         return new CliCommand(
             "report",
             $"""

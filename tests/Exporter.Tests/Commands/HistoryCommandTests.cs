@@ -68,6 +68,22 @@ public sealed class HistoryCommandTests
         Assert.Equal(exit, exited);
     }
 
+    [Theory]
+    [InlineData("report", "-o markdown", 0, "^# Report")]
+    [InlineData("report", "-o table", 0, "^# Report")]
+    [InlineData("report", "--cluster=prod --cluster=prod", 0, "## prod")]
+    [InlineData("report", "--cluster=test --cluster=prod", 2, "--cluster takes one cluster")]
+    [InlineData("history", "--cluster=test --cluster=prod", 2, "--cluster takes one cluster")]
+    public async Task NoFlagIsIgnored(string command, string arguments, int exit, string printed)
+    {
+        await using var site = await StartAsync();
+
+        var (exited, output) = await RunAsync(site, command, arguments);
+
+        Assert.Matches(printed, output);
+        Assert.Equal(exit, exited);
+    }
+
     private static Task<StatusSite> StartAsync()
     {
         var polled = new PollingFixture();
