@@ -623,8 +623,19 @@ internal static class UiMessages
 
     public static Message NoneAtAll => Of($"none");
 
-    public static Message MoreChanges(int count) =>
-        Of($"and {count} earlier ones: clustermgr-exporter history --changes");
+    public static Message UnlistedChanges(int count, string flags) =>
+        Of($"{count} changes have no line of their own: clustermgr-exporter history --changes {flags}");
+
+    public static Message RestartsOf(int count, string role, string first, string addresses) =>
+        Of($"the last of {count} {role} restarts since {first}: {addresses}");
+
+    public static Message IsPending(Message alert) => Of($"pending, {alert}");
+
+    public static Message InAll(Message incidents, Message failures) => Of($"{incidents} in all; {failures}");
+
+    public static Message WorstFirst => Of($"The worst first");
+
+    public static Message ImpactOnWrites(Message impact, string time) => Of($"{impact}; writes failed for {time}");
 
     public static Message SpaceInUse(string used, string total, string writable) =>
         Of($"{used} of {total} raw space are used, and clients can write {writable} more.");

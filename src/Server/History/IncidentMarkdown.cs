@@ -34,16 +34,10 @@ internal static partial class IncidentMarkdown
 
     public static (Message Name, Message Value)[] ListFacts(IncidentRecord incident)
     {
-        var fault = incident.FaultWords ?? Message.Verbatim(incident.GetFault());
         var (begin, end) = (FormatTime(incident.Begin), FormatTime(incident.End));
         return
         [
-            (
-                UiMessages.Cause,
-                incident.Subjects.Length < 2
-                    ? fault
-                    : UiMessages.WithSubjects(fault, incident.ListSubjects(int.MaxValue))
-            ),
+            (UiMessages.Cause, DescribeCause(incident)),
             (UiMessages.WorstImpact, DescribeImpact(incident.Impact)),
             (UiMessages.Start, IsBeginUnknown(incident) ? UiMessages.OrEarlier(begin) : Message.Verbatim(begin)),
             (
@@ -71,6 +65,14 @@ internal static partial class IncidentMarkdown
 
         static Message Count(long number, string noun) =>
             Message.ForCount(number, noun, Pluralizer.Count(number, noun));
+    }
+
+    public static Message DescribeCause(IncidentRecord incident)
+    {
+        var fault = incident.FaultWords ?? Message.Verbatim(incident.GetFault());
+        return incident.Subjects.Length < 2
+            ? fault
+            : UiMessages.WithSubjects(fault, incident.ListSubjects(int.MaxValue));
     }
 
     public static IEnumerable<TimelineEntry> ListTimeline(IncidentRecord incident) =>

@@ -28,14 +28,15 @@ internal static class VerdictText
         return Tag.Span($"verdict {GetCssClass(level)}", StateIcon.GetIcon(level), Tag.Plain("span", words));
     }
 
-    /// <summary>A title is kept for a while after its fault has eased, so that it does not flap.</summary>
     public static Message GetHeadline(ClusterStatus status, Incident incident) =>
+        IsPast(status, incident) ? UiMessages.MomentsAgo(incident.Headline) : incident.Headline;
+
+    /// <summary>A title is kept for a while after its fault has eased, so that it does not flap.</summary>
+    public static bool IsPast(ClusterStatus status, Incident incident) =>
         incident.IsCarriedOver
         || (
             incident.FailsClients
             && incident.Impact is Impact.AllClients or Impact.SomeClients
             && status.Analysis.Clients.Shown is ({ Answer: ClientCan.Yes }, null or { Answer: ClientCan.Yes })
-        )
-            ? UiMessages.MomentsAgo(incident.Headline)
-            : incident.Headline;
+        );
 }

@@ -16,6 +16,12 @@ internal sealed class CurrentReport(ClusterStatus status)
 
     public IEnumerable<OpenAlert>? Tickets => List(isPage: false);
 
+    /// <summary>The pages and tickets that wait for their delay.</summary>
+    public IEnumerable<PendingAlert>? Pending =>
+        Alerts
+            ?.Where(alert => !alert.IsFiring)
+            .Select(alert => new PendingAlert(alert.Name, alert.Subject, alert.Sentence, alert.IsPage));
+
     public IEnumerable<string>? TasksOff =>
         TaskSwitches.GetRelevant(status.Snapshot).ToList() is var switches
         && switches.Exists(entry => entry.State == SwitchState.Unknown)
@@ -58,13 +64,16 @@ internal sealed class CurrentReport(ClusterStatus status)
     private IEnumerable<DiskRecord>? Disks =>
         DiskStates.Listed.All(status.Snapshot.Disks.Has) ? status.Snapshot.Disks.Disks : null;
 
+    private IEnumerable<Alert>? Alerts =>
+        status is { Evaluated: null } or { Snapshot.PolledOnce: false } ? null : status.Alerts;
+
     private IEnumerable<OpenAlert>? List(bool isPage) =>
-        status is { Evaluated: null } or { Snapshot.PolledOnce: false }
-            ? null
-            : status
-                .Alerts.Where(alert => alert.IsFiring && alert.IsPage == isPage)
-                .Select(alert => new OpenAlert(alert.Name, alert.Subject, alert.Sentence));
+        Alerts
+            ?.Where(alert => alert.IsFiring && alert.IsPage == isPage)
+            .Select(alert => new OpenAlert(alert.Name, alert.Subject, alert.Sentence));
 }
+
+internal sealed record PendingAlert(string Name, string Subject, string Sentence, bool Page);
 
 internal sealed record OpenAlert(string Name, string Subject, string Sentence);
 

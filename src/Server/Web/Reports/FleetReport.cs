@@ -4,6 +4,7 @@ using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Verdicts;
+using ClustermgrExporter.Web.Html;
 
 namespace ClustermgrExporter.Web.Reports;
 
@@ -38,10 +39,15 @@ internal sealed record FleetReport([property: JsonIgnore] TimeRange Period, IRea
                 orderby status.Urgency descending, past.Causes.Sum(cause =>
                     cause.MeasuredMinutes + cause.EstimatedMinutes
                 ) descending, past.Causes.Sum(cause => cause.Incidents) descending
-                select new ClusterReport(name, status.VerdictMessage, new(status), past, new(status)),
+                select new ClusterReport(name, Describe(status), new(status), past, new(status)),
             ]
         );
     }
+
+    private static Message Describe(ClusterStatus status) =>
+        status.Incidents is [var worst, ..] && VerdictText.IsPast(status, worst)
+            ? VerdictText.GetHeadline(status, worst)
+            : status.VerdictMessage;
 }
 
 internal sealed record ClusterReport(

@@ -37,10 +37,16 @@ internal sealed class PeriodReport
             .SelectMany(same => Merge(same, period), (same, range) => (same.Key, Range: range))
             .ToLookup(gap => gap.Key, gap => gap.Range);
         (MayLackIncidents, MayLackChanges) = (mayLackIncidents, dropped > period.From);
-        Causes =
+        Incidents =
         [
             .. from incident in incidents
             where incident.Overlaps(period)
+            orderby incident.Impact, incident.GetWritesFailedFor() descending, incident.End - incident.Begin descending
+            select incident,
+        ];
+        Causes =
+        [
+            .. from incident in Incidents
             group incident by incident.Cause into same
             let failures = same.SelectMany(ListFailures).ToList()
             let measured = SumMinutes(failures.Where(range => !range.Estimated), period)
@@ -94,6 +100,10 @@ internal sealed class PeriodReport
 
     [JsonIgnore]
     internal ILookup<GapKind, TimeRange> UnseenByKind { get; }
+
+    /// <summary>The worst first.</summary>
+    [JsonIgnore]
+    internal List<IncidentRecord> Incidents { get; }
 
     [JsonIgnore]
     internal List<ClusterEvent> Events { get; }

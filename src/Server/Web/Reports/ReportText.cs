@@ -7,39 +7,60 @@ namespace ClustermgrExporter.Web.Reports;
 /// <summary>Puts a report into words, for Markdown and for the status page.</summary>
 internal static class ReportText
 {
-    private const int MaxChanges = 40,
+    /// <summary>The table of incidents.</summary>
+    public static readonly ImmutableArray<(Message Title, Func<IncidentRecord, Message> Cell)> Columns =
+    [
+        (UiMessages.TimeInUtc, incident => Message.Verbatim(Format(incident.Begin))),
+        (UiMessages.Cause, IncidentMarkdown.DescribeCause),
+        (UiMessages.Duration, incident => Message.Verbatim(IncidentMarkdown.DescribeDuration(incident))),
+        (UiMessages.WorstImpact, DescribeImpact),
+    ];
+
+    private const int MaxIncidents = 20,
         MaxGaps = 5;
 
     public static Message GetTitle(FleetReport report) =>
         UiMessages.ReportTitle(Format(report.Period.From), Format(report.Period.To));
 
-    /// <summary>Each heading with its level and its lines. Several clusters begin with one line for each.</summary>
-    public static IEnumerable<(int Level, Message Heading, IEnumerable<Message> Lines)> ListSections(
-        FleetReport report
-    ) =>
+    /// <summary>Several clusters begin with one line for each.</summary>
+    public static IEnumerable<ReportSection> ListSections(FleetReport report) =>
         report
-            .Clusters.SelectMany<ClusterReport, (int, Message, IEnumerable<Message>)>(cluster =>
+            .Clusters.SelectMany<ClusterReport, ReportSection>(cluster =>
                 [
-                    (2, Message.Verbatim(cluster.Cluster), []),
-                    (3, UiMessages.ReportNow, ListCurrent(cluster)),
-                    (3, UiMessages.ReportPeriod, ListPeriod(cluster.Period)),
-                    (3, UiMessages.ReportChanges, ListChanges(cluster.Period)),
-                    (3, UiMessages.ReportCapacity, ListCapacity(cluster.Capacity)),
+                    new(2, Message.Verbatim(cluster.Cluster), []),
+                    new(3, UiMessages.ReportNow, ListCurrent(cluster)),
+                    new(3, UiMessages.ReportPeriod, ListPeriod(cluster.Period)),
+                    new(3, UiMessages.IncidentsOfPeriod, ListTotals(cluster.Period))
+                    {
+                        Incidents = [.. cluster.Period.Incidents.Take(MaxIncidents)],
+                    },
+                    new(3, UiMessages.ReportChanges, ChangeLines.List(cluster, report.Period)),
+                    new(3, UiMessages.ReportCapacity, ListCapacity(cluster.Capacity)),
                 ]
             )
-            .Prepend((1, GetTitle(report), ListOverview(report)));
+            .Prepend(new(1, GetTitle(report), ListOverview(report)));
 
     public static string ToMarkdown(FleetReport report, Language language)
     {
         var text = new StringBuilder();
-        foreach (var (level, heading, lines) in ListSections(report))
+        foreach (var section in ListSections(report))
         {
             text.Append(text.Length > 0 ? "\n" : "")
-                .Append('#', level)
+                .Append('#', section.Level)
                 .Append(' ')
-                .Append(Escape(heading))
+                .Append(Escape(section.Heading))
                 .Append('\n');
-            foreach (var (index, line) in lines.Index())
+            if (!section.Incidents.IsEmpty)
+            {
+                text.Append('\n');
+                AddRow(Columns.Select(column => Escape(column.Title)));
+                AddRow(Columns.Select(_ => "---"));
+            }
+            foreach (var incident in section.Incidents)
+            {
+                AddRow(Columns.Select(column => Escape(column.Cell(incident))));
+            }
+            foreach (var (index, line) in section.Lines.Index())
             {
                 text.Append(index == 0 ? "\n- " : "- ").Append(Escape(line)).Append('\n');
             }
@@ -47,6 +68,7 @@ internal static class ReportText
         return text.ToString();
 
         string Escape(Message message) => IncidentMarkdown.Escape(language.Format(message));
+        void AddRow(IEnumerable<string> cells) => text.Append("| ").AppendJoin(" | ", cells).Append(" |\n");
     }
 
     private static IEnumerable<Message> ListOverview(FleetReport report) =>
@@ -68,8 +90,12 @@ internal static class ReportText
     private static IEnumerable<Message> ListCurrent(ClusterReport cluster) =>
         [
             UiMessages.Named(UiMessages.State, cluster.Words),
-            .. List(UiMessages.OpenPages, cluster.Now.Pages, Describe),
-            .. List(UiMessages.OpenTickets, cluster.Now.Tickets, Describe),
+            .. ListAlerts(UiMessages.OpenPages, cluster.Now.Pages, cluster.Now.Pending?.Where(alert => alert.Page)),
+            .. ListAlerts(
+                UiMessages.OpenTickets,
+                cluster.Now.Tickets,
+                cluster.Now.Pending?.Where(alert => !alert.Page)
+            ),
             .. List(UiMessages.TasksOff, cluster.Now.TasksOff?.Chunk(20), tasks =>
                 Message.Verbatim(string.Join(", ", tasks))
             ),
@@ -90,14 +116,27 @@ internal static class ReportText
                 .Select(ids => UiMessages.Named(UiMessages.UndecidedDisks, Message.Verbatim(string.Join(", ", ids)))),
         ];
 
-    private static Message Describe(OpenAlert alert) =>
-        UiMessages.Named(Message.Verbatim(alert.Name), Message.ForAlert(alert.Name, alert.Sentence, alert.Subject));
+    private static IEnumerable<Message> ListAlerts(
+        Message label,
+        IEnumerable<OpenAlert>? open,
+        IEnumerable<PendingAlert>? pending
+    )
+    {
+        var texts = open
+            ?.Select(alert => Describe(alert.Name, alert.Sentence, alert.Subject))
+            .Concat(
+                pending!.Select(alert => UiMessages.IsPending(Describe(alert.Name, alert.Sentence, alert.Subject)))
+            );
+        return List(label, texts, text => text);
+
+        static Message Describe(string name, string sentence, string subject) =>
+            UiMessages.Named(Message.Verbatim(name), Message.ForAlert(name, sentence, subject));
+    }
 
     private static IEnumerable<Message> ListPeriod(PeriodReport period) =>
         [
             .. period.UnseenByKind.Select(Describe).DefaultIfEmpty(UiMessages.SeenWhole),
             .. period.MayLackIncidents || period.MayLackChanges ? (Message[])[UiMessages.SomeWereDeleted] : [],
-            .. List(UiMessages.IncidentsOfPeriod, period.Causes, Describe, period.Partial),
             .. List(
                 UiMessages.FailedDisksOfPeriod,
                 period.FailedDisks,
@@ -122,34 +161,36 @@ internal static class ReportText
         };
     }
 
-    private static Message Describe(CauseReport cause) =>
-        UiMessages.IncidentsOfCause(
-            cause.Incidents,
-            cause.Worst.Headline,
-            (cause.MeasuredMinutes, cause.EstimatedMinutes) switch
-            {
-                (0, 0) => UiMessages.NoFailureSeen,
-                (var measured, 0) => UiMessages.ClientsFailedFor(measured),
-                (0, var estimated) => UiMessages.ClientsFailedAbout(estimated),
-                var (measured, estimated) => Messages.List(
-                    UiMessages.ClientsFailedFor(measured),
-                    UiMessages.AndEstimated(estimated)
-                ),
-            }
-        );
+    private static Message DescribeImpact(IncidentRecord incident) =>
+        incident.DescribeWritesFailedFor() is { } time
+            ? UiMessages.ImpactOnWrites(IncidentMarkdown.DescribeImpact(incident.Impact), time)
+            : IncidentMarkdown.DescribeImpact(incident.Impact);
 
-    private static IEnumerable<Message> ListChanges(PeriodReport period) =>
-        period.Events.Count == 0
-            ? [UiMessages.NoneSeen]
+    /// <summary>If the table is cut, each cause has its total too.</summary>
+    private static IEnumerable<Message> ListTotals(PeriodReport period) =>
+        period.Incidents.Count == 0
+            ? [period.Partial ? UiMessages.NoneSeen : UiMessages.NoneAtAll]
             :
             [
-                .. period
-                    .Events.Take(MaxChanges)
-                    .Select(entry => UiMessages.Followed(Format(entry.At), entry.Change.Words)),
-                .. period.Events.Count > MaxChanges
-                    ? (Message[])[UiMessages.MoreChanges(period.Events.Count - MaxChanges)]
-                    : [],
+                UiMessages.InAll(HtmlText.Counted(period.Incidents.Count, "incident"), DescribeFailures(period.Causes)),
+                .. from cause in period.Incidents.Count > MaxIncidents ? period.Causes : []
+                select UiMessages.IncidentsOfCause(cause.Incidents, cause.Worst.Headline, DescribeFailures([cause])),
             ];
+
+    private static Message DescribeFailures(IReadOnlyList<CauseReport> causes) =>
+        (
+            Math.Round(causes.Sum(cause => cause.MeasuredMinutes), 1),
+            Math.Round(causes.Sum(cause => cause.EstimatedMinutes), 1)
+        ) switch
+        {
+            (0, 0) => UiMessages.NoFailureSeen,
+            (var measured, 0) => UiMessages.ClientsFailedFor(measured),
+            (0, var estimated) => UiMessages.ClientsFailedAbout(estimated),
+            var (measured, estimated) => Messages.List(
+                UiMessages.ClientsFailedFor(measured),
+                UiMessages.AndEstimated(estimated)
+            ),
+        };
 
     private static IEnumerable<Message> ListCapacity(CapacityReport space) =>
         [
@@ -189,4 +230,10 @@ internal static class ReportText
         ).Select(text => UiMessages.Named(label, text));
 
     private static string Format(DateTimeOffset time) => IncidentMarkdown.FormatTime(time);
+}
+
+internal sealed record ReportSection(int Level, Message Heading, IEnumerable<Message> Lines)
+{
+    /// <summary>The rows of a table before the lines.</summary>
+    public ImmutableArray<IncidentRecord> Incidents { get; init; } = [];
 }
