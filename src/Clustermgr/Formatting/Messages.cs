@@ -608,6 +608,8 @@ public static class Messages
 
     public static Message OverFiveSeconds => Of($"over 5 s");
 
+    public static Message DurationBetween(string from, string to) => Of($"{from} to {to}");
+
     public static Message RemainingUnknown => Of($"remaining time not known yet");
 
     public static Message About(object time) => Of($"about {time}");

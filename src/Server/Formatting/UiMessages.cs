@@ -342,7 +342,10 @@ internal static class UiMessages
     public static Message Percentiles(Message median, Message percentile99) =>
         Of($"median {median}, p99 {percentile99}");
 
-    public static Message TimesOfRequests(Message writes, Message reads) => Of($"writes: {writes}; reads: {reads}");
+    public static Message TimesOfLast(string period, Message writes, Message reads) =>
+        Of($"last {period}, writes: {writes}; reads: {reads}");
+
+    public static Message AllFailNow => Of($"unknown, all fail now");
 
     public static Message TooFewRequests => Of($"unknown, too few requests");
 

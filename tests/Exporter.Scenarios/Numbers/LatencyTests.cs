@@ -63,12 +63,18 @@ public sealed class LatencyTests
 
     [Theory]
     [InlineData("0 latency 9000", "writes: median over 5 s, p99 over 5 s; reads: median 3 ms, p99 5 ms")]
-    [InlineData("0 traffic 0.02", "writes: unknown, too few requests; reads: unknown, too few requests")]
-    public void AValueOutsideTheHistogramIsNoNumber(string steps, string shown)
+    [InlineData("0 latency 2700", "writes: median 2.5 to 5 s, p99 over 5 s; reads: median 3 ms, p99 5 ms")]
+    [InlineData("0 latency 700", "writes: median 500 ms to 1 s, p99 over 5 s; reads: median 3 ms, p99 5 ms")]
+    [InlineData("60 failures 100", "writes: unknown, all fail now; reads: median 3 ms, p99 5 ms")]
+    [InlineData("0 traffic 0.005", "writes: unknown, too few requests; reads: unknown, too few requests")]
+    public void TheTextNamesItsPeriodAndHasNoNumberThatTheHistogramLacks(string steps, string shown)
     {
-        using var run = new MeasuredRun(steps).PlayUntil(140);
+        using var run = new MeasuredRun(steps).PlayUntil(320);
 
-        Assert.Equal(shown, $"{new RequestsDocument(run.Exporter.Analysis.Clients.Requests).DescribeLatency()}");
+        Assert.Equal(
+            $"last 5m, {shown}",
+            $"{new RequestsDocument(run.Exporter.Analysis.Clients.Requests).DescribeLatency()}"
+        );
     }
 
     [Theory]

@@ -1,3 +1,4 @@
+using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
 
@@ -25,12 +26,18 @@ public sealed record ClientLatency
             ? Total.Since(oldest.TotalBefore)!
             : Durations.None;
 
+    /// <summary>How far back <see cref="GetRecent"/> reaches: less in a new process, or a one-off check.</summary>
+    public static string DescribePeriod(ClusterSnapshot snapshot) =>
+        snapshot.At - snapshot.BeganAt is var watched && watched < ShownFor
+            ? DurationText.FormatRough(watched)
+            : DurationText.Format(ShownFor);
+
     /// <summary>Returns the writes of the last minute, or of more if that takes it to 50, with their time on blobnodes.
     /// Blobs is the number of blobs that the cluster has stored meanwhile; null if unknown, as after a pause: blobnodes
     /// are read less often, so their counters lag behind the writes.</summary>
-    internal (Histogram Writes, double? Blobs) GetNewestWrites(DateTimeOffset now)
+    internal (Histogram Writes, double? Blobs, int Minutes) GetNewestWrites(DateTimeOffset now)
     {
-        var (writes, blobs, earlier) = (Histogram.Empty, (double?)0, (double?)0);
+        var (writes, blobs, earlier, oldest) = (Histogram.Empty, (double?)0, (double?)0, now);
         for (var i = Readings.Length - 1; i >= 0 && now - Readings[i].At < Retention; i--)
         {
             if (writes.Count >= TrafficWindow.EnoughRequests && now - Readings[i].At >= TrafficWindow.Minute)
@@ -38,10 +45,10 @@ public sealed record ClientLatency
                 break;
             }
             (writes, blobs) = (writes.Add(Readings[i].WritesOnBlobnodes), blobs + Readings[i].Blobs);
-            earlier += Readings[i].EarlierBlobs;
+            (earlier, oldest) = (earlier + Readings[i].EarlierBlobs, Readings[i].At);
         }
         // Blobs are counted in the widest code mode, which has up to ten times the shards of a small write.
-        return (writes, earlier >= writes.Count / 10.0 ? blobs : null);
+        return (writes, earlier >= writes.Count / 10.0 ? blobs : null, (int)(now - oldest).TotalMinutes + 1);
     }
 
     /// <param name="read">The access services that have a new sample.</param>

@@ -12,7 +12,7 @@ internal static class SlowClients
     public static Condition Find(ClientRequests requests)
     {
         var (kind, snapshot) = (ConditionKind.ClientsSlow, requests.Snapshot);
-        var (writes, blobs) = requests.Latency.GetNewestWrites(snapshot.At);
+        var (writes, blobs, minutes) = requests.Latency.GetNewestWrites(snapshot.At);
         if (writes.Count > 0 && (requests.Writes.Fails || requests.Reads.Fails))
         {
             return kind.Unknown;
@@ -28,11 +28,12 @@ internal static class SlowClients
         {
             return requests.IsStarting ? kind.Unknown : kind.No;
         }
+        var period = minutes > 1 ? $"{minutes} minutes" : "minute";
         return blobs is null || requests.Counted.Any(access => access.IsShared)
             ? kind.Unknown
             : kind.Decide(blobs <= MaxBlobsPerWrite * writes.Count, () =>
                 [
-                    $"Writes are slow: over half take more than {Histogram.Describe(limit)}.",
+                    $"Writes are slow: in the last {period}, over half took more than {Histogram.Describe(limit)}.",
                     "They succeed, and they are not large. Look for slow blobnodes, disks or links.",
                 ]
             );

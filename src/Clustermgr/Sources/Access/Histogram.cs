@@ -17,7 +17,7 @@ public sealed record Histogram(ImmutableArray<long> Buckets, double Seconds)
     internal bool IsPlausible =>
         Seconds >= 0 && Buckets.Zip(Buckets.Prepend(0), (count, below) => count >= below).All(holds => holds);
 
-    /// <summary>Describes a quantile, or any other duration of a request.</summary>
+    /// <summary>Describes a duration of a request.</summary>
     public static Message Describe(double seconds) =>
         seconds > 5
             ? Messages.OverFiveSeconds
@@ -26,6 +26,21 @@ public sealed record Histogram(ImmutableArray<long> Buckets, double Seconds)
                     ? string.Create(CultureInfo.InvariantCulture, $"{Math.Max(1, 1000 * seconds):0} ms")
                     : string.Create(CultureInfo.InvariantCulture, $"{seconds:0.#} s")
             );
+
+    /// <summary>Above 100 ms the buckets are wide, so the estimate within one would be false precision.</summary>
+    public static Message DescribeQuantile(double seconds)
+    {
+        var bucket = BoundsMs.Count(bound => bound / 1000.0 < seconds);
+        if (seconds <= 0.1 || bucket == BoundsMs.Length)
+        {
+            return Describe(seconds);
+        }
+        var (from, to) = (
+            $"{Describe(BoundsMs[bucket - 1] / 1000.0)}".Split(' '),
+            $"{Describe(BoundsMs[bucket] / 1000.0)}"
+        );
+        return Messages.DurationBetween(to.Split(' ')[1] == from[1] ? from[0] : string.Join(' ', from), to);
+    }
 
     public Histogram Add(Histogram other) => Count == 0 ? other : Add(other, 1);
 

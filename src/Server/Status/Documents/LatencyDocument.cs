@@ -5,20 +5,23 @@ using ClustermgrExporter.Formatting;
 namespace ClustermgrExporter.Status.Documents;
 
 /// <summary>How long the writes or the reads of the last five minutes took.</summary>
-internal sealed class LatencyDocument(Histogram histogram)
+/// <param name="doAllFail">True while the time of these requests would only be that of their errors.</param>
+internal sealed class LatencyDocument(Histogram histogram, bool doAllFail)
 {
     /// <summary>Null for too few requests.</summary>
     public PercentileDocument? Median => PercentileDocument.Create(histogram.FindQuantile(0.5));
 
     public PercentileDocument? P99 => PercentileDocument.Create(histogram.FindQuantile(0.99));
 
+    public Message DescribeMedian() => doAllFail ? UiMessages.NotKnown : Describe(0.5);
+
     public Message Describe() =>
-        histogram.FindQuantile(0.5) is { } median
-            ? UiMessages.Percentiles(
-                Histogram.Describe(median),
-                histogram.FindQuantile(0.99) is { } tail ? Histogram.Describe(tail) : UiMessages.NotKnown
-            )
-            : UiMessages.TooFewRequests;
+        doAllFail ? UiMessages.AllFailNow
+        : Median is null ? UiMessages.TooFewRequests
+        : UiMessages.Percentiles(Describe(0.5), Describe(0.99));
+
+    private Message Describe(double share) =>
+        histogram.FindQuantile(share) is { } seconds ? Histogram.DescribeQuantile(seconds) : UiMessages.NotKnown;
 }
 
 /// <param name="Over">True if the value is greater than <paramref name="Seconds"/>, the bound of the last

@@ -14,9 +14,11 @@ internal sealed class RequestsDocument(ClientRequests requests)
     public double? FailedReadShare => requests.GetFailedShare(traffic => traffic.Reads);
 
     /// <summary>Null unless an access service reports durations.</summary>
-    public LatencyDocument? WriteLatency => Recent is { } recent ? new(recent.Writes) : null;
+    public LatencyDocument? WriteLatency =>
+        Recent is { } recent ? new(recent.Writes, requests.Writes.Answer == ClientCan.No) : null;
 
-    public LatencyDocument? ReadLatency => Recent is { } recent ? new(recent.Reads) : null;
+    public LatencyDocument? ReadLatency =>
+        Recent is { } recent ? new(recent.Reads, requests.Reads.Answer == ClientCan.No) : null;
 
     public IEnumerable<string> Services =>
         requests.Snapshot.Access.All.Where(access => !access.IsCanary).Select(access => access.Name);
@@ -27,7 +29,13 @@ internal sealed class RequestsDocument(ClientRequests requests)
         field ??= requests.Latency.Total.IsEmpty ? null : requests.Latency.GetRecent(requests.Snapshot.At);
 
     public Message? DescribeLatency() =>
-        Recent is null ? null : UiMessages.TimesOfRequests(WriteLatency!.Describe(), ReadLatency!.Describe());
+        Recent is null
+            ? null
+            : UiMessages.TimesOfLast(
+                ClientLatency.DescribePeriod(requests.Snapshot),
+                WriteLatency!.Describe(),
+                ReadLatency!.Describe()
+            );
 
     /// <summary>The shares that fail, such as "100% of writes, 0% of reads"; null without requests.</summary>
     public Message? FormatFailures() =>

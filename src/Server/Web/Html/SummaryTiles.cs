@@ -187,14 +187,7 @@ internal static class SummaryTiles
     {
         var requests = new RequestsDocument(analysis.Clients.Requests);
         return requests.DescribeLatency() is { } times
-            ? Tile(
-                UiMessages.WriteTime,
-                requests.WriteLatency!.Median is { } median
-                    ? Histogram.Describe(median.Over ? double.PositiveInfinity : median.Seconds)
-                    : UiMessages.NotKnown,
-                times,
-                analysis.AreWritesSlow
-            )
+            ? Tile(UiMessages.WriteTime, requests.WriteLatency!.DescribeMedian(), times, analysis.AreWritesSlow)
             : null;
     }
 }
