@@ -137,6 +137,7 @@ groups:
       description: '{{ $value }} jobs of {{ $labels.task }} are waiting, more than an hour ago.'
 
   # While the ticket is open, the space is divided by 1.5, so that data that expires by day does not close it.
+  # Too few hosts make clustermgr report no space. That opens no ticket, and closes none.
   - alert: ClustermgrWritableSpaceRunway
     expr: |
       cluster_node_type:clustermgr_space_lasts:seconds
@@ -148,6 +149,9 @@ groups:
           and on (cluster, node_type) ALERTS{alertname="ClustermgrWritableSpaceRunway",alertstate="firing"}
         or cluster_node_type:clustermgr_space_writable:ratio) < 0.3 # threshold: share
       unless on (cluster) min by (cluster) (last_over_time(clustermgr_read_only[1h])) == 1
+      unless (cluster_node_type:clustermgr_space_writable:ratio == 0
+        and on (cluster) last_over_time(clustermgr_client_write_obstacle_info{kind="hosts"}[3m])
+        unless on (cluster, node_type) ALERTS{alertname="ClustermgrWritableSpaceRunway",alertstate="firing"})
     for: 1h
     annotations:
       summary: '{{ $labels.cluster }} will run out of space in {{ $value | humanizeDuration }}'

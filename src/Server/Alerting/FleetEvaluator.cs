@@ -141,7 +141,10 @@ internal sealed class FleetEvaluator
     {
         if (!_clusters.TryGetValue(cluster, out var alerts))
         {
-            _clusters.Add(cluster, alerts = new ClusterRuleEvaluator(Rules.ClusterRules, _times, _exporter));
+            _clusters.Add(
+                cluster,
+                alerts = new ClusterRuleEvaluator(Rules.ClusterRules, _times, _exporter) { Cluster = cluster }
+            );
         }
         alerts.Site = Site;
         return alerts;

@@ -399,7 +399,7 @@ internal static class UiMessages
     public static Message InState(object count, Message state) => Of($"{count} {state}");
 
     public static Message NoDiskYet => Of($"no disk yet");
-    public static Message OverAYear => Of($"more than a year");
+    public static Message OverAYear => Of($"over a year");
     public static Message UnderAnHour => Of($"less than an hour");
     public static Message NeedsLeader => Of($"Not known: no member answers as leader.");
     public static Message DiskStatesUnknown => Of($"Disk states are unknown.");
@@ -650,8 +650,19 @@ internal static class UiMessages
 
     public static Message ByBusiestDay => Of($"the busiest recent day");
 
-    public static Message NoForecast =>
-        Of($"No forecast: the exporter has seen no growth, or has not run for long enough.");
+    public static Message ForecastLabel => Of($"Forecast");
+
+    public static Message ItIsFull => Of($"it is full");
+
+    public static Message LastsOverAYear(Message basis) =>
+        Of($"Forecast: at the rate of {basis}, the space lasts over a year.");
+
+    public static Message NoForecastWhileBlocked =>
+        Of($"No forecast while something else than full disks, such as a missing host, leaves no space writable.");
+
+    public static Message NoForecastBefore(string time) => Of($"No forecast before {time} UTC.");
+
+    public static Message NoGrowthSeen => Of($"No forecast: the exporter has seen no growth.");
 
     public static Message FullestIdc => Of($"IDC with the smallest share of free chunks");
 

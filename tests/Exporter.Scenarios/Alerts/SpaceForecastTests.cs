@@ -108,24 +108,46 @@ public sealed class SpaceForecastTests
     [InlineData(0, false, 36 * 24 / 12)]
     public void TheStatusPageGetsTheShorterForecast(double lastRate, bool isByLastHour, double hoursLeft)
     {
-        var evaluator = new ClusterRuleEvaluator(Rules, new(), null);
-        var space = Fill(60, at => at < 48 ? 0.5 : lastRate);
-        var at = evaluator.CreateInstant(0, IncidentRun.StartTime);
-        for (var step = 0; step <= 51 * StepsPerHour; step++)
-        {
-            var hours = (double)step / StepsPerHour;
-            var sample = evaluator.Store.Times.Add(hours * 3600, Rules.MaxLookbackSeconds);
-            foreach (var (kind, percent) in space(hours)!.Series)
-            {
-                var labels = evaluator.InternLabels([new("cluster", "a"), new("node_type", "blobnode")]);
-                evaluator.Store.Add($"clustermgr_space_{kind}_bytes", labels, sample, percent);
-            }
-            evaluator.Evaluate(at = evaluator.CreateInstant(sample, IncidentRun.StartTime.AddHours(hours)));
-        }
-
-        var forecast = evaluator.Listing.GetResult([], at, IncidentRun.StartTime).SpaceLasts!;
+        var forecast = Forecast(51, Fill(60, at => at < 48 ? 0.5 : lastRate))!;
 
         Assert.Equal((isByLastHour, hoursLeft), (forecast.IsByLastHour, Math.Round(forecast.Seconds / 3600)));
+    }
+
+    [Fact]
+    public void WhatGrowsBackDuringARepairIsNoForecastUnlessThePageCountsIt()
+    {
+        Assert.Null(Forecast(14, at => at < 10 ? new(50, 100) : new(35 + at, 95)));
+        Assert.True(Forecast(14, at => at < 10 ? new(90, 100) : new(60 + (2 * at), 92))?.IsByLastHour);
+    }
+
+    [Fact]
+    public void GrowthAfterARepairIsAForecastAgain() =>
+        Assert.Equal(25, Forecast(20, at => at < 10 ? new(50, 100) : new(35 + at, 80))!.Seconds / 3600, tolerance: 0.1);
+
+    [Theory]
+    [InlineData("hosts", 25, false)]
+    [InlineData("space", 25, true)]
+    [InlineData("hosts", 85, true)] // the ticket was open before
+    public void TooFewHostsOpenNoTicketAndCloseNone(string obstacle, double used, bool isOpen)
+    {
+        var input = new InputSeries(TimeSpan.FromMinutes(1));
+        for (var minute = 0; minute < 30 * 60; minute++)
+        {
+            var (space, isBlocked) = (new Space(used + (minute / 600.0), 100), minute >= 27 * 60);
+            input.Add([
+                .. space.Series.Select(series =>
+                    Line(series.Kind, isBlocked && series.Kind == "writable" ? 0 : series.Percent)
+                ),
+                .. isBlocked
+                    ? [new($"clustermgr_client_write_obstacle_info{{cluster=\"a\",kind=\"{obstacle}\"}}", "1")]
+                    : (KeyValuePair<string, string>[])[],
+            ]);
+        }
+
+        Assert.Equal(
+            isOpen,
+            input.EvaluateApart(Rules).Firings.Any(alert => alert.Alert == Ticket && alert.To.TotalHours > 29.5)
+        );
     }
 
     /// <summary>The host has a fifteenth of the space, and of the data.</summary>
@@ -267,12 +289,31 @@ public sealed class SpaceForecastTests
             );
         }
         return input;
+    }
 
-        static KeyValuePair<string, string> Line(string kind, double percent) =>
-            new(
-                $"clustermgr_space_{kind}_bytes{{cluster=\"a\",node_type=\"blobnode\"}}",
-                Math.Round(percent * 1e12).ToString(CultureInfo.InvariantCulture)
-            );
+    private static KeyValuePair<string, string> Line(string kind, double percent) =>
+        new(
+            $"clustermgr_space_{kind}_bytes{{cluster=\"a\",node_type=\"blobnode\"}}",
+            Math.Round(percent * 1e12).ToString(CultureInfo.InvariantCulture)
+        );
+
+    private static SpaceForecast? Forecast(int until, Func<double, Space?> space)
+    {
+        var evaluator = new ClusterRuleEvaluator(Rules, new(), null);
+        var at = evaluator.CreateInstant(0, IncidentRun.StartTime);
+        for (var step = 0; step <= until * StepsPerHour; step++)
+        {
+            var hours = (double)step / StepsPerHour;
+            var sample = evaluator.Store.Times.Add(hours * 3600, Rules.MaxLookbackSeconds);
+            foreach (var (kind, percent) in space(hours)!.Series)
+            {
+                var labels = evaluator.InternLabels([new("cluster", "a"), new("node_type", "blobnode")]);
+                evaluator.Store.Add($"clustermgr_space_{kind}_bytes", labels, sample, percent);
+            }
+            evaluator.Evaluate(at = evaluator.CreateInstant(sample, IncidentRun.StartTime.AddHours(hours)));
+        }
+
+        return evaluator.Listing.GetResult(evaluator.Active, at, IncidentRun.StartTime).SpaceLasts;
     }
 
     private static AlertRules SelectRules(AlertRules all) =>

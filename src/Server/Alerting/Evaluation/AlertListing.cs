@@ -26,6 +26,8 @@ internal sealed class AlertListing(ClusterRuleEvaluator evaluator)
 
     private readonly Dictionary<string, string> _memberNames = new(StringComparer.Ordinal);
 
+    public SpaceForecaster Space { get; } = new();
+
     public void LearnMemberNames(ClusterAnalysis analysis)
     {
         foreach (var member in analysis.Snapshot.Members.Where(member => member.NodeId is not null))
@@ -47,22 +49,8 @@ internal sealed class AlertListing(ClusterRuleEvaluator evaluator)
         {
             Outranked = [.. namesakes.SelectMany(same => same.Skip(1))],
             PagesWithoutFor = evaluator.Rules.PagesWithoutFor,
-            SpaceLasts = FindShorterForecast(at),
+            SpaceLasts = Space.Find(at, isPaging: namesakes.Any(same => same.Key.Name == "WritableSpaceCritical")),
         };
-    }
-
-    private static SpaceForecast? FindShorterForecast(Instant at)
-    {
-        var byDay = Find("cluster_node_type:clustermgr_space_lasts:seconds");
-        var byHour = Find("cubefs_cluster_node_type:clustermgr_space_filled:ratio1h") is > 0 and var growth
-            ? 3600 * Find("cluster_node_type:clustermgr_space_writable:ratio") / growth
-            : null;
-        return byHour is { } sooner && !(byDay <= sooner) ? new(sooner, IsByLastHour: true)
-            : byDay is { } seconds ? new(seconds, IsByLastHour: false)
-            : null;
-
-        double? Find(string name) =>
-            at.Store.Find(name).Find(series => series.Labels["node_type"] == "blobnode")?.At(at.Sample);
     }
 
     public IEnumerable<Alert> GetAlerts(IEnumerable<ActiveAlert> alerts, Instant at, DateTimeOffset wall) =>

@@ -26,6 +26,9 @@ internal sealed class ClusterRuleEvaluator(
 
     public new AlertRules Rules => (AlertRules)base.Rules;
 
+    /// <summary>The name under which its state is saved; empty for the exporter.</summary>
+    public string Cluster { get; init; } = "";
+
     public AlertListing Listing => field ??= new(this);
 
     public AlertTemplateGlobals Site { get; set; } = SiteGlobals.Create(null, null);

@@ -65,6 +65,9 @@ internal sealed class AlertStateFile(StorageDirectory storage) : IAsyncDisposabl
             Memory = [.. clusters.SelectMany(cluster => cluster.GetSavedSamples())],
             Past = [.. clusters.SelectMany(cluster => cluster.GetSavedSeries())],
             Sent = sent,
+            HourlyGrowth = clusters
+                .Where(cluster => cluster.Listing.Space.HourlyGrowth is > 0 and < double.PositiveInfinity)
+                .ToDictionary(cluster => cluster.Cluster, cluster => cluster.Listing.Space.HourlyGrowth!.Value),
         };
         var text = _file.Serialize(state);
         if (text.Length > MaxBytes)

@@ -32,6 +32,9 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
     /// <summary>The alerts delivered to each Alertmanager; empty in files written before version 1.1.</summary>
     public ImmutableArray<SentAlert> Sent { get; set; } = [];
 
+    /// <summary>The <see cref="SpaceForecaster.HourlyGrowth"/> of each cluster that grows.</summary>
+    public Dictionary<string, double>? HourlyGrowth { get; set; }
+
     /// <summary>Returns how long the exporter was down at least. Never negative, even if the clock was set
     /// back.</summary>
     public TimeSpan GetOutage(DateTimeOffset wall) =>
@@ -94,6 +97,10 @@ internal sealed record SavedAlerts(int Version, DateTimeOffset SavedAt, bool Sen
             {
                 find(cluster)?.RestoreSample(saved, sample);
             }
+        }
+        foreach (var (cluster, growth) in HourlyGrowth ?? [])
+        {
+            find(cluster)?.Listing.Space.Remember(growth, now);
         }
         foreach (var group in Alerts.GroupBy(GetCluster))
         {

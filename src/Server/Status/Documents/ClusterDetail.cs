@@ -44,7 +44,7 @@ internal class ClusterDetail(ClusterStatus status, string runbooks) : ClusterSum
 
     /// <summary>By the forecast of space; null without one.</summary>
     [JsonPropertyOrder(1)]
-    public double? DaysUntilFull { get; } = status.Evaluated?.SpaceLasts?.Days;
+    public double? DaysUntilFull { get; } = status.SpaceLasts?.Days;
 
     [JsonPropertyOrder(1)]
     public AbnormalDisksDocument Disks => new(Snapshot);

@@ -54,7 +54,7 @@ internal static class StatusDocument
                 new ReportTable(
                     Essentials,
                     ReportTable.CreateColumns(NoHeading, NoHeading),
-                    [.. SummaryRows.List(analysis, notes, status.Evaluated?.SpaceLasts).Select(Fact)]
+                    [.. SummaryRows.List(analysis, notes, status.SpaceLasts).Select(Fact)]
                 ),
                 MemberReports.Members(analysis).ForTerminal(),
                 MemberReports.Peers(analysis).MarkDetails(_ => isCalm && analysis.Raft.Peers.All(peer => peer.IsVoter)),

@@ -67,13 +67,15 @@ internal static class SummaryRows
                 }
             );
             yield return ("disks", Disks(analysis));
-            if (forecast?.Days is { } days)
+            if (SpaceForecast.IsFull(analysis) is true)
+            {
+                yield return ("space", "it is full");
+            }
+            else if (forecast is not null)
             {
                 var rate = forecast.IsByLastHour ? UiMessages.ByLastHour : UiMessages.ByBusiestDay;
-                yield return (
-                    "full in",
-                    string.Create(CultureInfo.InvariantCulture, $"{days} days, at the rate of {rate}")
-                );
+                var time = forecast.IsOverAYear ? "over a year" : FormattableString.Invariant($"{forecast.Days} days");
+                yield return ("full in", $"{time}, at the rate of {rate}");
             }
             yield return ("switches", Switches(TaskSwitches.GetRelevant(snapshot)));
             if (

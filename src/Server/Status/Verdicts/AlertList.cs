@@ -20,7 +20,7 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
     /// <summary>Alerts with the name and subject of a more severe one. Only the API lists them.</summary>
     public ImmutableArray<Alert> Outranked { get; init; } = [];
 
-    /// <summary>The forecast of WritableSpaceRunway for the blobnodes; null during the first day, or without
+    /// <summary>How long the space of the blobnodes lasts; null during the first hour, or without
     /// growth.</summary>
     public SpaceForecast? SpaceLasts { get; init; }
 
@@ -82,10 +82,4 @@ internal sealed record AlertList(ImmutableArray<Alert> Alerts, string Failure)
             ["host"] = key.Host,
             ["disk_id"] = key.Disk,
         };
-}
-
-/// <param name="IsByLastHour">True at the growth of the last hour, false at that of the busiest recent day.</param>
-internal sealed record SpaceForecast(double Seconds, bool IsByLastHour)
-{
-    public double? Days => double.IsFinite(Seconds) ? Math.Round(Seconds / 86_400, 1) : null;
 }

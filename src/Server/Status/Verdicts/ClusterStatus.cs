@@ -38,6 +38,9 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     /// data would look like a failure.</summary>
     public ImmutableArray<Alert> Alerts => IsEvaluated ? LinkAlerts() : [];
 
+    /// <summary>Null also while something else than full disks leaves no space writable.</summary>
+    public SpaceForecast? SpaceLasts => SpaceForecast.IsFull(Analysis) is false ? null : Evaluated?.SpaceLasts;
+
     public ClusterVerdict Verdict => ClusterVerdict.FromStatus(this);
 
     /// <summary>The cluster's status as text, or a "not polled yet" message before the first evaluation.</summary>

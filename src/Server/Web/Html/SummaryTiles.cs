@@ -141,7 +141,8 @@ internal static class SummaryTiles
         return Tile(
             UiMessages.Writable,
             HtmlText.Bytes(space?.Writable),
-            left is not { } time ? share
+            SpaceForecast.IsFull(analysis) is true ? UiMessages.Clauses(share, UiMessages.ItIsFull)
+                : left is not { } time ? share
                 : forecast!.IsByLastHour ? UiMessages.FullIn(share, FormatTimeLeft(time))
                 : UiMessages.FullInByDay(share, FormatTimeLeft(time)),
             space is { Writable: 0, Total: > 0 } || left < LowTimeLeft

@@ -1,6 +1,7 @@
-using System.Text.Json.Serialization;
+using Clustermgr.Formatting;
 using Clustermgr.Sources.Stat;
 using ClustermgrExporter.Formatting;
+using ClustermgrExporter.History;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Reports;
@@ -38,14 +39,36 @@ internal sealed class CapacityReport(ClusterStatus status)
                 .Select(idc => new FullestIdc(idc.Idc, Math.Round((double)idc.Usable / (idc.Usable + idc.Used), 4)))
                 .MinBy(idc => idc.FreeShare);
 
+    internal Message DescribeForecast()
+    {
+        var known = status.Snapshot.ToWallClock(status.Snapshot.BeganAt) + TimeSpan.FromHours(1);
+        var basis = Forecast?.IsByLastHour is true ? UiMessages.ByLastHour : UiMessages.ByBusiestDay;
+        return (SpaceForecast.IsFull(status.Analysis), Forecast, GrowthBytesPerDay) switch
+        {
+            (true, _, _) => UiMessages.Named(UiMessages.ForecastLabel, UiMessages.ItIsFull),
+            (false, _, _) => UiMessages.NoForecastWhileBlocked,
+            (_, { IsOverAYear: true }, _) => UiMessages.LastsOverAYear(basis),
+            (_, { Days: { } days }, { } growth) => UiMessages.Forecast(
+                ByteSizeText.Format(growth),
+                basis,
+                days,
+                IncidentMarkdown.FormatTime(FullOn!.Value)[..10]
+            ),
+            _ when Space is null => UiMessages.Named(UiMessages.ForecastLabel, UiMessages.NotKnown),
+            _ when status.Snapshot.WallClockAt < known => UiMessages.NoForecastBefore(
+                IncidentMarkdown.FormatTime(known)
+            ),
+            _ => UiMessages.NoGrowthSeen,
+        };
+    }
+
     /// <summary>Null also if the date is over a century away.</summary>
-    [JsonIgnore]
-    internal DateTimeOffset? FullOn =>
+    private DateTimeOffset? FullOn =>
         DaysUntilFull < 36_500 ? status.Snapshot.WallClockAt.AddSeconds(Forecast!.Seconds) : null;
 
     private SpaceReading? Space => status.Analysis.Storage.LeaderStat?.Blobnodes;
 
-    private SpaceForecast? Forecast => status.Evaluated?.SpaceLasts;
+    private SpaceForecast? Forecast => status.SpaceLasts;
 }
 
 /// <param name="FreeShare">The share of its chunks that can take a unit.</param>

@@ -201,14 +201,7 @@ internal static class ReportText
                     ByteSizeText.Format(writable)
                 )
                 : UiMessages.Named(UiMessages.Space, UiMessages.NotKnown),
-            space is { GrowthBytesPerDay: { } growth, FullOn: { } full, DaysUntilFull: { } days }
-                ? UiMessages.Forecast(
-                    ByteSizeText.Format(growth),
-                    space.ForecastBy == "hour" ? UiMessages.ByLastHour : UiMessages.ByBusiestDay,
-                    days,
-                    Format(full)[..10]
-                )
-                : UiMessages.NoForecast,
+            space.DescribeForecast(),
             UiMessages.Named(
                 UiMessages.FullestIdc,
                 space.FullestIdc is { } idc
