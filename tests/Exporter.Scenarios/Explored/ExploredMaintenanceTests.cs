@@ -6,6 +6,9 @@ namespace ClustermgrExporter.Scenarios.Explored;
 /// looks for harm. EXPLORE selects the seeds, as for <see cref="ExploredTests"/>.</summary>
 public sealed class ExploredMaintenanceTests
 {
+    /// <summary>In 6096, a blobnode has just started without one of its disks.</summary>
+    private const string RareSeeds = "6096";
+
     /// <summary>A reboot. A member that stays away for ten minutes pages.</summary>
     private const int StopSeconds = 240;
 
@@ -42,7 +45,7 @@ public sealed class ExploredMaintenanceTests
     public void StoppingWhatIsCalledSafeDoesNoHarmAndACalmSiteIsSafe()
     {
         var seeds = ExploredTests.SelectSeeds(
-            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose("1-2", "1-150")
+            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose($"1,{RareSeeds}", $"1-150,{RareSeeds}")
         );
         var runs = new ConcurrentBag<Run>();
 

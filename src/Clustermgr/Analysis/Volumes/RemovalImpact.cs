@@ -17,6 +17,12 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
     private readonly HashSet<string> _hosts = new(hosts.Select(NormalizeHost), StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<ulong> _disks = [.. disks];
 
+    /// <summary>The disks that their blobnodes have not loaded, which clustermgr counts as live for minutes.</summary>
+    private readonly HashSet<ulong> _unloaded =
+    [
+        .. analysis.Snapshot.Hosts.All.SelectMany(host => host.Probes.MissingDisks, (_, disk) => disk.Id),
+    ];
+
     private readonly HashSet<string> _seenHosts = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<ulong> _seenDisks = [];
     private readonly Dictionary<int, CodeModeImpact> _modes = [];
@@ -137,7 +143,8 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
 
         _seenHosts.UnionWith(removed.Select(unit => NormalizeHost(unit.Host)));
         _seenDisks.UnionWith(removed.Select(unit => unit.DiskId));
-        var (before, after) = (analysis.Evaluate(volume, _ => false), analysis.Evaluate(volume, IsRemoved));
+        var before = analysis.Evaluate(volume, unit => _unloaded.Contains(unit.DiskId));
+        var after = analysis.Evaluate(volume, unit => _unloaded.Contains(unit.DiskId) || IsRemoved(unit));
         var known = _modes.GetValueOrDefault(volume.CodeMode, new(after.ModeName, 0, 0, 0, 0));
         _halfLost += after.Lost > before.Lost && after.Mode?.IsHalfLost(after.Lost) is true ? 1 : 0;
         var stopsWrites =
