@@ -1,34 +1,12 @@
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.History;
-using ClustermgrExporter.Web.Api;
 using ClustermgrExporter.Web.Reports;
 
 namespace ClustermgrExporter.Scenarios.Numbers;
 
 /// <summary>The history, the log of changes and the report, against what the simulator did.</summary>
-public sealed class ReportTests : IDisposable
+public sealed class ReportTests : ReportedSite
 {
-    private readonly ManualClock _clock = new();
-    private readonly SimulatedCluster _cluster;
-    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory();
-    private string _folder;
-    private ExploredExporter _exporter;
-
-    public ReportTests()
-    {
-        _cluster = new(new() { FirstLeader = 1, SchedulersRun = true }, _clock);
-        _folder = _root.CreateSubdirectory("state").FullName;
-        IncidentSteps.Do(_cluster, ["traffic", "20"]);
-        _exporter = Start();
-        Run(60);
-    }
-
-    private IEnumerable<string> Changes =>
-        Report(TimeSpan.FromDays(30))
-            .Clusters[0]
-            .Period.Changes.Reverse()
-            .Select(change => $"{change.Subject} {change.Sentence}".Trim());
-
     [Theory]
     [InlineData("host 1 off", 100, "host 1 on", "host 7 off", 400, 2)]
     [InlineData("host 1 off", 100, "host 1 on", "host 7 off", 100, 1)] // a rolling restart
@@ -48,7 +26,7 @@ public sealed class ReportTests : IDisposable
         Play(mend, 40);
         Play(second, lastsThen);
 
-        var recorded = _exporter.Registry.Incidents.List().OrderBy(incident => incident.Begin).ToList();
+        var recorded = Exporter.Registry.Incidents.List().OrderBy(incident => incident.Begin).ToList();
 
         Assert.Equal(incidents, recorded.Count);
         if (recorded is [var earlier, var later])
@@ -74,7 +52,7 @@ public sealed class ReportTests : IDisposable
             Play($"host {host} on", 35);
         }
 
-        Assert.InRange(_exporter.Registry.Incidents.List().Count(), 1, 3);
+        Assert.InRange(Exporter.Registry.Incidents.List().Count(), 1, 3);
     }
 
     [Fact]
@@ -112,7 +90,7 @@ public sealed class ReportTests : IDisposable
     [Fact]
     public void WhatChangesWhileNoExporterRunsIsRecordedAsUncertain()
     {
-        var stoppedAt = _clock.GetUtcNow();
+        var stoppedAt = Clock.GetUtcNow();
 
         Restart(downSeconds: 600, "switch balance false; transfer 2; disk 5 broken; learner 4");
 
@@ -128,13 +106,13 @@ public sealed class ReportTests : IDisposable
     public void AFlappingProcessPushesOutOnlyItsOwnEntries()
     {
         Play("switch balance false", 60);
-        var history = _exporter.Registry.Clusters.Single().Publication.History;
+        var history = Exporter.Registry.Clusters.Single().Publication.History;
 
         for (var i = 0; i < 1000; i++)
         {
             history.Add(
                 new(EventType.Restart, "flapping", false, UiMessages.HasRestarted("proxy")),
-                _exporter.Analysis.Snapshot.At
+                Exporter.Analysis.Snapshot.At
             );
         }
 
@@ -148,30 +126,47 @@ public sealed class ReportTests : IDisposable
     {
         const int Day = 86_400;
         Play("failures 100", 120);
-        Play("failures 0; disk 4 broken", 600);
+        Play("failures 0; disk 4 broken", 60);
+        Restart(downSeconds: 20);
+        FailingPath = "/disk/list";
+        Play("disk 9 broken", 240);
+        FailingPath = null;
+        Run(600);
         Restart(downSeconds: 2 * Day, "disk 5 broken");
         Play("failures 100", 60);
         Play("failures 0", 200);
+        Leave(300, "disk 30 broken");
         Restart(downSeconds: 4 * Day, isKilled: true);
         Play("switch balance false; disk 20 broken; repair stalled", 700);
 
         var report = Report(TimeSpan.FromDays(7));
 
         var (now, period, capacity) = (report.Clusters[0].Now, report.Clusters[0].Period, report.Clusters[0].Capacity);
-        var disks = _cluster.State.Inventory.Disks;
+        var disks = Cluster.State.Inventory.Disks;
         Assert.Equal(3, period.Causes.Sum(cause => cause.MeasuredMinutes), tolerance: 0.2);
         Assert.Equal(0, period.Causes.Sum(cause => cause.EstimatedMinutes));
         Assert.Equal(
-            disks.Where(disk => disk.Id is 4 or 5 or 20).Select(disk => $"{disk.Host.Url} {disk.Id}").Order(),
+            disks
+                .Where(disk => disk.Id is 4 or 5 or 9 or 20 or 30)
+                .Select(disk => $"{disk.Host.Url} {disk.Id}")
+                .Order(),
             period.FailedDisks.SelectMany(host => host.Disks, (host, id) => $"{host.Host} {id}").Order()
         );
         Assert.True(period.Partial);
-        Assert.InRange((7 * Day) - period.Unseen.Sum(gap => (gap.To - gap.From).TotalSeconds), 1860 - 70, 1860);
+        Assert.Equal([GapKind.Exporter, GapKind.Cluster, GapKind.Disks], period.UnseenByKind.Select(gaps => gaps.Key));
+        Assert.InRange((7 * Day) - period.Unseen.Sum(gap => (gap.To - gap.From).TotalSeconds), 2040 - 130, 2040);
+        Assert.Equal(
+            ["30", "5", "9"],
+            period
+                .Events.Where(entry => entry.Change is { FailedOn: not null, After: not null })
+                .Select(entry => entry.Change.Subject)
+                .Order()
+        );
         Assert.Equal(["balance"], now.TasksOff);
         Assert.Equal(["20"], now.UnderWay!.Select(disk => disk.Id));
-        Assert.Equal(["4", "5"], now.MayBePulled!.Select(disk => disk.Id));
+        Assert.Equal(["4", "5", "9", "30"], now.MayBePulled!.Select(disk => disk.Id));
         Assert.Equal(["DiskBroken"], now.Pages!.Select(page => page.Name));
-        Assert.Equal(_exporter.Analysis.Storage.LeaderStat!.Blobnodes!.Writable, capacity.WritableBytes);
+        Assert.Equal(Exporter.Analysis.Storage.LeaderStat!.Blobnodes!.Writable, capacity.WritableBytes);
         Assert.False(Report(TimeSpan.FromMinutes(10)).Clusters[0].Period.Partial);
     }
 
@@ -204,73 +199,5 @@ public sealed class ReportTests : IDisposable
                 [cluster.Now.TasksOff, cluster.Now.UnderWay, cluster.Now.MayBePulled, cluster.Capacity.UsedBytes],
             Assert.Null
         );
-    }
-
-    public void Dispose()
-    {
-        _exporter.Dispose();
-        _cluster.Dispose();
-        _root.Delete(recursive: true);
-    }
-
-    private FleetReport Report(TimeSpan span) =>
-        new PeriodEndpoints(_exporter.Registry, _clock).CreateReport(null, span);
-
-    private ExploredExporter Start()
-    {
-        var access = _cluster
-            .State.Services.Where(service => service.Name == "ACCESS")
-            .Select(service => new Uri(service.Host));
-        return new(
-            new() { Clusters = [StatusCliFixture.Config(_cluster) with { Access = [.. access] }] },
-            _cluster,
-            _clock,
-            _folder,
-            moreFiles: (storage, registry) =>
-                [
-                    new HistoryFiles(storage, registry.Incidents, _clock, Serilog.Core.Logger.None),
-                    new ChangeFile(storage, registry, _clock),
-                ]
-        );
-    }
-
-    /// <param name="isKilled">True to start from the files as they were before the shutdown.</param>
-    private void Restart(int downSeconds, string meanwhile = "latency 8", bool isKilled = false)
-    {
-        if (isKilled)
-        {
-            var copy = _root.CreateSubdirectory("killed").FullName;
-            Array.ForEach(Directory.GetFiles(_folder, "*.json*"), file =>
-                File.Copy(file, Path.Combine(copy, Path.GetFileName(file)))
-            );
-            _folder = copy;
-        }
-        _exporter.Dispose();
-        Do(meanwhile);
-        _clock.Advance(TimeSpan.FromSeconds(downSeconds));
-        _exporter = Start();
-        Run(60);
-    }
-
-    private void Play(string steps, int seconds)
-    {
-        Do(steps);
-        Run(seconds);
-    }
-
-    private void Do(string steps)
-    {
-        _cluster.SendClientRequests();
-        Array.ForEach(steps.Split("; "), step => IncidentSteps.Do(_cluster, step.Split(' ')));
-    }
-
-    private void Run(int seconds)
-    {
-        for (var second = 0; second < seconds; second += 5)
-        {
-            _clock.Advance(TimeSpan.FromSeconds(5));
-            _exporter.Settle();
-        }
-        Assert.Empty(_exporter.Errors);
     }
 }
