@@ -2,6 +2,7 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
@@ -125,7 +126,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             }
             var present = FindIncidents(analysis, now)
                 .ToLookup(incident =>
-                    Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis.Snapshot, now)
+                    Find(incident.Cause) ?? Join(incident, analysis, now) ?? Open(incident, analysis, now)
                 );
             foreach (var open in _open.ToList())
             {
@@ -342,9 +343,16 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
     }
 
-    private OpenIncident Open(Incident first, ClusterSnapshot snapshot, DateTimeOffset now)
+    private OpenIncident Open(Incident first, ClusterAnalysis analysis, DateTimeOffset now)
     {
-        var open = Create(first, snapshot, now, splits: 0);
+        // A disk pages at once, so a page from before a restart tells when it failed.
+        var since = analysis
+            .Paging.Open.Where(page => page.Cause == first.Cause && FaultAreas.IsAboutDisks(page.Cause))
+            .Where(page => page.Since < analysis.Snapshot.BeganAt && page.State != PageState.Recovering)
+            .Select(page => page.Since)
+            .Append(first.Since)
+            .Min();
+        var open = Create(first with { Since = since }, analysis.Snapshot, now, splits: 0);
         _open.Add(open);
         return open;
     }
@@ -363,7 +371,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         open.Splits = splits;
         open.ChangedAt = now;
         open.CouldFailClientsAt = FaultAreas.CanFailClients(first.Cause) ? now : null;
-        if (_gap is { } gap && now - gap.To < SettleTime)
+        if (_gap is { } gap && begin - gap.To < SettleTime)
         {
             open.AddUnobserved(gap);
         }

@@ -17,6 +17,9 @@ internal sealed class OpenIncident(IncidentRecord record)
     private ImmutableArray<Incident> _present = [];
     private ulong _lastEvent;
 
+    /// <summary>The milder fault that was left when the outage ended; null if none was.</summary>
+    private Message? _continuesAs;
+
     /// <summary>The share and the extent that the title states; null for a title from before a restart.</summary>
     private (int Percent, int Extent)? _titled;
 
@@ -152,6 +155,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         var isOutageOver =
             Record.Impact <= Impact.ClientsSoon
             && !present.Any(incident => incident.IsUrgent || incident.Cause == Record.Cause);
+        _continuesAs = OutageEndedAt is null ? present.FirstOrDefault()?.Headline : _continuesAs;
         OutageEndedAt = isOutageOver ? OutageEndedAt ?? Record.End : null;
         _present = present;
     }
@@ -171,8 +175,10 @@ internal sealed class OpenIncident(IncidentRecord record)
                         ? UiMessages.Followed(UiMessages.DiskId(change.Subject), change.Text)
                         : change.Words
                 );
+                // A disk that fails after the outage belongs to the incident that follows it.
                 if (
                     change is { IsAboutDisk: true, Bad: true }
+                    && !(at > OutageEndedAt)
                     && FaultAreas.IsAboutDisks(Record.Cause)
                     && (change.Part.Length == 0 || Culprits.Contains(change.Subject))
                 )
@@ -193,9 +199,9 @@ internal sealed class OpenIncident(IncidentRecord record)
             .Select(range => range.To)
             .Append((_present.IsEmpty ? null : OutageEndedAt) ?? Record.End)
             .Max();
-        if (_present is [var milder, ..])
+        if (!_present.IsEmpty && _continuesAs is { } milder)
         {
-            Add(end, UiMessages.ContinuesAs(milder.Headline));
+            Add(end, UiMessages.ContinuesAs(milder));
         }
         return Record with { Ongoing = false, End = end };
     }

@@ -60,10 +60,11 @@ public sealed record Incident(
     /// <summary>The number of members, IDCs and hosts that have the fault.</summary>
     public int Extent => Subjects.Length + Hosts.Length;
 
-    /// <summary>What has the fault: the processes, the disks, the members or IDCs, or else the cause.</summary>
+    /// <summary>What has the fault: processes, IDs of disks, members or IDCs, or else the cause.</summary>
     public IEnumerable<string> Culprits =>
         !Hosts.IsEmpty ? Hosts.Select(host => host.Url)
-        : FaultAreas.IsAboutDisks(Cause) ? Remediation.SelectMany(step => step.Targets)
+        : FaultAreas.IsAboutDisks(Cause)
+            ? Remediation.SelectMany(step => step.Targets).Where(target => target.All(char.IsAsciiDigit))
         : Subjects.DefaultIfEmpty(Cause);
 
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
