@@ -6,8 +6,9 @@ namespace ClustermgrExporter.Scenarios.Explored;
 /// looks for harm. EXPLORE selects the seeds, as for <see cref="ExploredTests"/>.</summary>
 public sealed class ExploredMaintenanceTests
 {
-    /// <summary>In 6096, a blobnode has just started without one of its disks.</summary>
-    private const string RareSeeds = "6096";
+    /// <summary>A question comes just after a member has died (174), after a host has died behind a firewall (198), and
+    /// after a blobnode has started without a disk (6096).</summary>
+    private const string RareSeeds = "174,198,6096";
 
     /// <summary>A reboot. A member that stays away for ten minutes pages.</summary>
     private const int StopSeconds = 240;
@@ -45,7 +46,7 @@ public sealed class ExploredMaintenanceTests
     public void StoppingWhatIsCalledSafeDoesNoHarmAndACalmSiteIsSafe()
     {
         var seeds = ExploredTests.SelectSeeds(
-            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose($"1,{RareSeeds}", $"1-150,{RareSeeds}")
+            Environment.GetEnvironmentVariable("EXPLORE") ?? Sweep.Choose(RareSeeds, $"1-150,{RareSeeds}")
         );
         var runs = new ConcurrentBag<Run>();
 
