@@ -6,9 +6,9 @@ namespace ClustermgrExporter.Scenarios.Explored;
 /// looks for harm. EXPLORE selects the seeds, as for <see cref="ExploredTests"/>.</summary>
 public sealed class ExploredMaintenanceTests
 {
-    /// <summary>A question comes just after a member has died (174), after a host has died behind a firewall (198), and
-    /// after a blobnode has started without a disk (6096).</summary>
-    private const string RareSeeds = "174,198,6096";
+    /// <summary>A question comes just after a member has died (174), after a blobnode has started without a disk
+    /// (6096), and after a host (198) or the leading scheduler (8196) has died behind a firewall.</summary>
+    private const string RareSeeds = "174,198,6096,8196";
 
     /// <summary>A reboot. A member that stays away for ten minutes pages.</summary>
     private const int StopSeconds = 240;

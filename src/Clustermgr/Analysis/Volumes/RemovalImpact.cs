@@ -57,6 +57,13 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             .Where(mode => mode.Key != CodeMode.Unread && analysis.Snapshot.CodeModes.FindMode(mode.Key) is null)
             .Sum(mode => mode.Value.Affected);
 
+    /// <summary>Whether a disk is taken out while only heartbeats say that a scheduler would repair it.</summary>
+    public bool TrustsSchedulers => NeedsRepair && IsLeadingSchedulerUnknown;
+
+    private bool NeedsRepair => _seenDisks.Overlaps(_disks);
+
+    private bool IsLeadingSchedulerUnknown => analysis.Snapshot.Scheduler.LeaderAnswers is null;
+
     /// <summary>True when data would be lost, writes would stop, or an alert would page.</summary>
     public bool IsHarmful => DescribeImpacts().Any();
 
@@ -197,9 +204,11 @@ public sealed class RemovalImpact(VolumeAnalysis analysis, IEnumerable<string> h
             select host.Idc
         ).Min(StringComparer.Ordinal);
         var state = snapshot.Switches.First(entry => entry.Key == TaskReading.DiskRepair).State;
-        return !_seenDisks.Overlaps(_disks) ? null
+        return !NeedsRepair ? null
             : analysis.Storage.Services.IsLeadingSchedulerDown() is true
                 ? "no repair would begin while the leading scheduler is down"
+            : IsLeadingSchedulerUnknown && analysis.Storage.Services.Hosts.GetUnavailable(ServiceRecord.Scheduler).Any()
+                ? "no repair may begin: a scheduler is down, and none says which one leads"
             : state is not (SwitchState.Enabled or SwitchState.Unknown)
                 ? "no repair would begin while disk_repair is off"
             : full is not null ? $"no repair would begin while {full} has no free chunk"

@@ -7,9 +7,9 @@ namespace ClustermgrExporter.Commands.Status;
 /// for a while, and only a probe could tell sooner.</summary>
 internal static class HeartbeatWait
 {
-    /// <summary>clustermgr lists a dead blobnode as live for 60 s, and a dead proxy for 180 s.</summary>
+    /// <summary>clustermgr lists a dead blobnode as live for 60 s, and a dead proxy or scheduler for 180 s.</summary>
     private static readonly TimeSpan BlobnodeExpiry = TimeSpan.FromSeconds(65),
-        ProxyExpiry = TimeSpan.FromSeconds(185);
+        ServiceExpiry = TimeSpan.FromSeconds(185);
 
     /// <summary>Runs the check, and if necessary once more when those heartbeats would have expired.</summary>
     public static async Task<IClusterReport[]> CheckAsync(
@@ -48,10 +48,14 @@ internal static class HeartbeatWait
         if (report.Analysis.Services.CountUnreachedBlobnodes() is > 0 and var blobnodes)
         {
             yield return new(Pluralizer.Count(blobnodes, "blobnode"), BlobnodeExpiry);
+            if (report.Impact!.TrustsSchedulers)
+            {
+                yield return new("the schedulers", ServiceExpiry);
+            }
         }
         if (report.Impact!.CoLocated.Any(process => process.TrustsHeartbeats))
         {
-            yield return new("the proxies that would take over", ProxyExpiry);
+            yield return new("the proxies that would take over", ServiceExpiry);
         }
     }
 
