@@ -151,8 +151,8 @@ internal sealed class EventLog(TimeProvider time)
         }
     }
 
-    /// <summary>Returns the events of some clusters and of the exporter, in the order of their IDs. Those of this process
-    /// follow the wall clock if it was set since.</summary>
+    /// <summary>Returns the events of some clusters and of the exporter, in the order of their IDs. Those of this
+    /// process follow the wall clock if it was set since.</summary>
     public List<ClusterEvent> List(IEnumerable<string> clusters, ulong after = 0)
     {
         var oldest = time.GetUtcNow() - IncidentArchive.MaxAge;
