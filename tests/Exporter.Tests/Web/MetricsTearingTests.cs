@@ -26,13 +26,17 @@ public sealed class MetricsTearingTests
         };
         swapping.Start();
 
-        var scrapes = Enumerable.Range(0, Scrapes).Select(i => StampAsync(server, i, deadline.Token));
-        var stamps = await Task.WhenAll(scrapes);
+        // The test proves nothing unless the data changes during the scrapes. On a busy machine, the swapping thread
+        // can get no core for a whole round of them.
+        var stamps = new HashSet<string>();
+        while (stamps.Count <= 2)
+        {
+            var scrapes = Enumerable.Range(0, Scrapes).Select(i => StampAsync(server, i, deadline.Token));
+            stamps.UnionWith(await Task.WhenAll(scrapes));
+        }
 
         await done.CancelAsync();
         swapping.Join();
-        // The test proves nothing unless the data changed during the scrapes.
-        Assert.True(stamps.Distinct().Count() > 2, "no page was swapped between the scrapes");
     }
 
     /// <summary>Scrapes in one of the four combinations of format and compression. Asserts that all stamped values of a
