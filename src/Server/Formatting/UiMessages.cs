@@ -627,7 +627,7 @@ internal static class UiMessages
     public static Message NoneAtAll => Of($"none");
 
     public static Message UnlistedChanges(int count, string flags) =>
-        Of($"{count} changes have no line of their own: clustermgr-exporter history --changes {flags}");
+        Of($"Changes without a line of their own: {count}. See clustermgr-exporter history --changes {flags}");
 
     public static Message RestartsOf(int count, string role, string first, string addresses) =>
         Of($"the last of {count} {role} restarts since {first}: {addresses}");
@@ -658,7 +658,7 @@ internal static class UiMessages
         Of($"Forecast: at the rate of {basis}, the space lasts over a year.");
 
     public static Message NoForecastWhileBlocked =>
-        Of($"No forecast while something else than full disks, such as a missing host, leaves no space writable.");
+        Of($"No forecast: no space is writable, but the disks may not be full. Too few hosts cause that too.");
 
     public static Message NoForecastBefore(string time) => Of($"No forecast before {time} UTC.");
 

@@ -110,7 +110,7 @@ public sealed class ReportTextTests : ReportedSite
     }
 
     [Theory]
-    [InlineData("host 1 off; host 2 off", 1e5, "No forecast while something else than full disks")]
+    [InlineData("host 1 off; host 2 off", 1e5, "No forecast: no space is writable, but the disks may not be full")]
     [InlineData("use z0 1; use z1 1; use z2 1", 0, "Forecast: it is full")]
     [InlineData("latency 8", 2e11, "the space lasts over a year")]
     public void TheForecastHasNoNumberThatMisleads(string steps, double seconds, string said)

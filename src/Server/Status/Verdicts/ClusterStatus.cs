@@ -38,7 +38,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     /// data would look like a failure.</summary>
     public ImmutableArray<Alert> Alerts => IsEvaluated ? LinkAlerts() : [];
 
-    /// <summary>Null also while something else than full disks leaves no space writable.</summary>
+    /// <summary>Null also while no space is writable, unless the disks are known to be full.</summary>
     public SpaceForecast? SpaceLasts => SpaceForecast.IsFull(Analysis) is false ? null : Evaluated?.SpaceLasts;
 
     public ClusterVerdict Verdict => ClusterVerdict.FromStatus(this);
