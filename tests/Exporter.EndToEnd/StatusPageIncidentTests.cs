@@ -116,7 +116,7 @@ public sealed class StatusPageIncidentTests(Chromium chromium)
         await page.GoBackAsync();
         await page.Locator(".incident summary").First.ClickAsync();
         await page.Locator("a.runbook[href*='disk=5&']").ClickAsync();
-        await Expect(page.Locator(".origin")).ToContainTextAsync("about disk 5, ");
+        await Expect(page.Locator(".origin")).ToContainTextAsync("About disk 5, ");
         await page.Locator("section:has(#clustermgrdiskbroken) .block:has-text('disk show') .copy").First.ClickAsync();
 
         var words = (await page.EvaluateAsync<string>("() => navigator.clipboard.readText()")).Split(

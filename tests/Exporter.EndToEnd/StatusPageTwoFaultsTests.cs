@@ -22,7 +22,7 @@ public sealed class StatusPageTwoFaultsTests(Chromium chromium)
         await page.Locator("section:has(#clustermgrdiskcorrupt) a:text-is('remove the disk')").ClickAsync();
 
         await Expect(page.Locator("h2:target, h3:target")).ToHaveTextAsync("Removing a healthy disk");
-        await Expect(page.Locator(".origin")).ToContainTextAsync(new Regex("about disk 2, .*/data/disk1\\b"));
+        await Expect(page.Locator(".origin")).ToContainTextAsync(new Regex("About disk 2, .*/data/disk1\\b"));
         await Expect(page.Locator(".origin")).ToContainTextAsync(GetHost(address, 1));
         var commands = string.Join('\n', await page.Locator("main pre").AllInnerTextsAsync());
         Assert.Equal(["2"], Regex.Matches(commands, @"disk show (\w+)").Select(id => id.Groups[1].Value).Distinct());
@@ -45,7 +45,7 @@ public sealed class StatusPageTwoFaultsTests(Chromium chromium)
         await GetRow(10).Locator("a").ClickAsync();
 
         await Expect(page.Locator(".find tbody tr")).ToHaveCountAsync(11);
-        await Expect(page.Locator(".find tbody tr:has-text('offline'):has-text('Start its host')"))
+        await Expect(page.Locator(".find tbody tr:has-text('offline'):has-text('Start blobnode')"))
             .ToHaveCountAsync(11);
         opened.AssertNoBrowserErrors();
     }
@@ -160,6 +160,76 @@ public sealed class StatusPageTwoFaultsTests(Chromium chromium)
         await Expect(disks.First).ToHaveAttributeAsync("href", new Regex("disk=8&"));
         await Expect(opened.Page.Locator(".summary")).ToContainTextAsync("pages and ");
         opened.AssertNoBrowserErrors();
+    }
+
+    [Theory]
+    [InlineData(1280, 800, "en"), InlineData(390, 700, "zh")]
+    public async Task WithThreeFaultsARunbookShowsNoCommandAboutTheDiskOfAnother(int width, int height, string language)
+    {
+        await using var site = await SteppedSite.StartAsync("blobN:8889", new());
+        site.Play(200, "io 5 corrupt", "io 33 hung", "disk 20 broken");
+        await using var opened = await chromium.OpenAsync(
+            site.Root,
+            new()
+            {
+                ViewportSize = new() { Width = width, Height = height },
+            }
+        );
+        var page = opened.Page;
+
+        foreach (var (alert, disk) in new[] { ("diskcorrupt", "5"), ("diskhung", "33"), ("diskbroken", "20") })
+        {
+            await opened.GoAsync($"?cluster=prod&lang={language}");
+            await page.Locator($".steps a[href$='#clustermgr{alert}']").ClickAsync();
+            await AssertOnlyAsync(disk);
+
+            await page.GotoAsync($"{site.Root}runbooks.md?cluster=prod#clustermgr{alert}");
+            await AssertOnlyAsync(disk);
+        }
+        await page.Locator(".open a[href$='#clustermgrdiskcorrupt']:visible").ClickAsync();
+        await AssertOnlyAsync("5");
+        opened.AssertNoBrowserErrors();
+
+        async Task AssertOnlyAsync(string disk)
+        {
+            await Expect(page.Locator("h2:target")).ToBeInViewportAsync();
+            await Expect(page.Locator(".incident:visible")).ToContainTextAsync(new Regex($@"(disk|磁盘) {disk}\b"));
+            await Expect(page.Locator(".open li:visible")).ToHaveCountAsync(2);
+            var commands = string.Join('\n', await page.Locator("main code:visible").AllInnerTextsAsync());
+            Assert.Equal(
+                [disk],
+                Regex.Matches(commands, @"\bdisk [a-z ]+ (\d+)").Select(id => id.Groups[1].Value).Distinct()
+            );
+        }
+    }
+
+    [Fact]
+    public async Task AFoldStaysWithItsIncidentWhenAWorseOneArrives()
+    {
+        await using var site = await SteppedSite.StartAsync("blobN:8889", new());
+        site.Play(200, "io 5 corrupt");
+        await using var opened = await OpenAsync(site, "?cluster=prod");
+        await opened.Page.Locator(".incident > details > summary").ClickAsync();
+
+        site.Play(90, "service PROXY off");
+
+        await Expect(opened.Page.Locator(".incident").First).ToContainTextAsync("proxies");
+        await Expect(opened.Page.Locator(".incident:has(> details[open])")).ToContainTextAsync("disk 5 corrupts data");
+        opened.AssertNoBrowserErrors();
+    }
+
+    [Fact]
+    public async Task TheOtherLanguageOfAProcedureOpensAtTheSameHeading()
+    {
+        await using var site = await SteppedSite.StartAsync("blobN:8889", new());
+        await using var opened = await chromium.OpenAsync(site.Root);
+        await opened.Page.GotoAsync($"{site.Root}operations.md?lang=zh");
+        await opened.Page.Locator(".contents a").Last.ClickAsync();
+        var anchor = await opened.Page.Locator("h2:target > span").GetAttributeAsync("id");
+
+        await opened.Page.Locator(".up a[lang=en]").ClickAsync();
+
+        await Expect(opened.Page.Locator($"h2:target#{anchor}")).ToBeInViewportAsync();
     }
 
     private static string GetHost(string address, int number) =>

@@ -62,6 +62,8 @@ public static partial class DurationText
             _ => $"{(int)time.TotalSeconds}s",
         };
 
+    public static Message Describe(TimeSpan time) => Message.ForDuration(FormatRough(time));
+
     private static string DescribeError(string text) =>
         text.Length > 0 && text.All(character => character == '0') ? OutOfBounds
         : text.StartsWith('-') ? $" is negative; write a duration from {Format(Min)} to {Format(Max)}, such as 5s"

@@ -30,7 +30,25 @@ public sealed partial record Message(string Key, string English, object?[] Argum
     /// <summary>The error text that follows the outcome of a request. Other languages explain those outcomes whose text
     /// is a sentence of ours.</summary>
     public static Message ForDetail(string outcome, string detail) =>
-        detail.Length == 0 ? Verbatim("") : new($"detail.{outcome}", ": {0}", [detail]);
+        detail.Length == 0 ? Verbatim("") : new($"detail.{outcome}", ": {0}", [ForError(detail)]);
+
+    /// <summary>The error text of a request. Other languages look up the common network errors by their
+    /// words.</summary>
+    public static Message ForError(string error) =>
+        NetworkError().Match(error) is { Success: true } match
+            ? new($"error.{match.Groups["words"]}", "{0}", [error, match.Groups["seconds"].Value])
+            : Verbatim(error);
+
+    /// <summary>A formatted duration, such as "6d23h" or "~5m0s". Other languages look up each unit.</summary>
+    public static Message ForDuration(string text) =>
+        DurationPart()
+            .Matches(text)
+            .Select(part => new Message(
+                $"unit.{part.Groups["unit"]}",
+                "{0}{1}",
+                [$"{part.Groups["number"]}", $"{part.Groups["unit"]}"]
+            ))
+            .Aggregate((first, rest) => new("unit.and", "{0}{1}", [first, rest]));
 
     /// <summary>The subject of an alert, such as "disk 5" or "proxies of z1". Other languages look up its first
     /// words.</summary>
@@ -68,4 +86,13 @@ public sealed partial record Message(string Key, string English, object?[] Argum
 
     [GeneratedRegex(@"^(?<words>[a-z_]+(?: [a-z]+| IDCs)*)(?: (?<name>\S*[0-9A-Z].*))?$")]
     private static partial Regex Subject();
+
+    [GeneratedRegex(
+        @"^(?:(?<words>no answer within) (?<seconds>\S+) s"
+            + "|(?<words>connection refused|connection reset before an answer|the connection timed out))$"
+    )]
+    private static partial Regex NetworkError();
+
+    [GeneratedRegex("(?<number>[^a-z]+)(?<unit>[a-z]*)")]
+    private static partial Regex DurationPart();
 }

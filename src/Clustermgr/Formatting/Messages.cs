@@ -587,7 +587,7 @@ public static class Messages
     public static Message SchedulerLeaderDown =>
         Of($"the leading scheduler does not answer: nothing is repaired, because no other takes over");
 
-    public static Message SchedulerDoesNotAnswer(string error) => Of($"does not answer ({error})");
+    public static Message SchedulerDoesNotAnswer(Message error) => Of($"does not answer ({error})");
 
     public static Message Left(object amount) => Of($"{amount} left");
 

@@ -99,10 +99,10 @@ internal static class HistoryCommand
                         [
                             incident.Id,
                             IncidentMarkdown.FormatTime(incident.Begin),
-                            IncidentMarkdown.DescribeDuration(incident),
+                            $"{IncidentMarkdown.DescribeDuration(incident)}",
                             incident.Cluster,
                             $"{IncidentMarkdown.DescribeImpact(incident.Impact)}",
-                            incident.DescribeWritesFailedFor() ?? "-",
+                            incident.DescribeWritesFailedFor()?.ToString() ?? "-",
                             $"{incident.GetFault()}{incident.DescribeSubjects()}{(incident.Ongoing ? " (open)" : "")}",
                         ]
                     ),

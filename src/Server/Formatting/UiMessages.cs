@@ -35,6 +35,13 @@ internal static class UiMessages
     public static Message Runbook => Of($"runbook");
     public static Message DoNow => Of($"Do now");
     public static Message Never => Of($"Do not");
+
+    public static Message DoNot(Message action) => Of($"Do not {action}.");
+
+    public static Message OpenIncidents => Of($"Open incidents");
+
+    public static Message ChangeTheCodeMode(string idcs) => Of($"If {idcs} cannot return soon, change the code mode.");
+
     public static Message FixedWhen => Of($"Fixed when");
     public static Message OneAlertOfIt => Of($"1 related alert, with its runbook");
 
@@ -222,7 +229,7 @@ internal static class UiMessages
 
     public static Message StateWas(Message state, Message was) => Of($"{state}, was {was}");
 
-    public static Message ForAtLeast(Message state, string time) => Of($"{state} (for at least {time})");
+    public static Message ForAtLeast(Message state, Message time) => Of($"{state} (for at least {time})");
 
     public static Message AtLeast(Message time) => Of($"at least {time}");
 
@@ -259,6 +266,8 @@ internal static class UiMessages
     public static Message RecoveredStillFiring(Message alerts) => Of($"recovered, {alerts} still firing");
 
     public static Message RequestsHaveFailed => Of($"requests succeed now, but have failed in the last minutes");
+
+    public static Message LastRequestsFailed => Of($"no fault is found now, but the last requests have failed");
 
     public static Message FaultSuspected => Of($"no incident yet, but a fault is suspected");
 
@@ -325,7 +334,7 @@ internal static class UiMessages
 
     public static Message OfReads(string share) => Of($"{share} of reads");
 
-    public static Message WritesFailedFor(string time) => Of($"Writes failed for {time}.");
+    public static Message WritesFailedFor(Message time) => Of($"Writes failed for {time}.");
 
     public static Message WritesFailSince(object time) => Of($"writes have failed since {time}");
 
@@ -342,7 +351,7 @@ internal static class UiMessages
     public static Message Percentiles(Message median, Message percentile99) =>
         Of($"median {median}, p99 {percentile99}");
 
-    public static Message TimesOfLast(string period, Message writes, Message reads) =>
+    public static Message TimesOfLast(Message period, Message writes, Message reads) =>
         Of($"last {period}, writes: {writes}; reads: {reads}");
 
     public static Message AllFailNow => Of($"unknown, all fail now");
@@ -502,7 +511,7 @@ internal static class UiMessages
     // Past incidents
     public static Message NoFailureKnown => Of($"no failures observed");
 
-    public static Message FailedFor(string time) => Of($"unavailable for up to {time}");
+    public static Message FailedFor(Message time) => Of($"unavailable for up to {time}");
 
     public static Message PastIncidents => Of($"Past incidents");
     public static Message NoPastIncident => Of($"No past incidents.");
@@ -536,7 +545,7 @@ internal static class UiMessages
     public static Message ExporterRestarted(string version, string time) =>
         Of($"the exporter {version} has started; the last observation before was at {time} UTC");
 
-    public static Message ExporterPaused(string time) =>
+    public static Message ExporterPaused(Message time) =>
         Of($"nothing was observed for {time}: the exporter was frozen, or its clock jumped");
 
     public static Message Reloaded => Of($"reloaded by the exporter");
@@ -554,8 +563,8 @@ internal static class UiMessages
 
     public static Message ReportTitle(string from, string to) => Of($"Report from {from} to {to} UTC");
 
-    public static Message ReportLine(string cluster, Message verdict, Message incidents) =>
-        Of($"{cluster}: {verdict}; {incidents}");
+    public static Message ReportLine(object cluster, Message verdict, Message counts, Message forecast) =>
+        Of($"{cluster}: {verdict}; {counts}; {forecast}");
 
     public static Message OnlyThisShard(int shard, int count) =>
         Of($"This is shard {shard} of {count}: the clusters of the other shards are not included.");
@@ -565,6 +574,8 @@ internal static class UiMessages
     public static Message ReportNow => Of($"Now");
 
     public static Message ReportPeriod => Of($"The period");
+
+    public static Message InvalidPeriod(string text) => Of($"{text} is not a duration; write one such as 7d or 12h.");
 
     public static Message ReportChanges => Of($"Changes");
 
@@ -589,16 +600,16 @@ internal static class UiMessages
 
     public static Message SeenWhole => Of($"The exporter has seen the whole period.");
 
-    public static Message NotSeen(string time, string ranges) =>
+    public static Message NotSeen(Message time, string ranges) =>
         Of($"Partial: the exporter has not seen {time} of the period, or no longer holds it: {ranges}");
 
-    public static Message NotConfiguredFor(string time, string ranges) =>
+    public static Message NotConfiguredFor(Message time, string ranges) =>
         Of($"Partial: the cluster was not in the configuration for {time}: {ranges}");
 
-    public static Message MembersUnreadFor(string time, string ranges) =>
+    public static Message MembersUnreadFor(Message time, string ranges) =>
         Of($"Partial: no member could be read for {time}: {ranges}");
 
-    public static Message DisksUnreadFor(string time, string ranges) =>
+    public static Message DisksUnreadFor(Message time, string ranges) =>
         Of($"Partial: the disk lists could not be read for {time}: {ranges}");
 
     public static Message SomeWereDeleted =>
@@ -638,7 +649,7 @@ internal static class UiMessages
 
     public static Message WorstFirst => Of($"The worst first");
 
-    public static Message ImpactOnWrites(Message impact, string time) => Of($"{impact}; writes failed for {time}");
+    public static Message ImpactOnWrites(Message impact, Message time) => Of($"{impact}; writes failed for {time}");
 
     public static Message SpaceInUse(string used, string total, string writable) =>
         Of($"{used} of {total} raw space are used, and clients can write {writable} more.");
@@ -664,14 +675,20 @@ internal static class UiMessages
 
     public static Message NoGrowthSeen => Of($"No forecast: the exporter has seen no growth.");
 
+    public static Message FullOn(string date) => Of($"full on {date}");
+
+    public static Message NotFullWithinAYear => Of($"not full within a year");
+
+    public static Message NoForecast => Of($"no forecast");
+
     public static Message FullestIdc => Of($"IDC with the smallest share of free chunks");
 
     public static Message IdcHasFree(string idc, double percent) => Of($"{idc}, {percent}%");
 
     public static Message Failure(Message outcome, Message detail) => Of($"{outcome}{detail}");
 
-    public static Message CameFrom(Message subject) =>
-        Of($"You came from an incident about {subject}. Only commands that read have it filled in.");
+    public static Message AboutSubject(Message subject) =>
+        Of($"About {subject}. Only commands that read have it filled in.");
 
     public static Message InEnglish => new(nameof(InEnglish), "", []);
 
@@ -689,7 +706,7 @@ internal static class UiMessages
 
     public static Message DiskWasReplaced => Of($"a new disk has taken its place: do not pull that one");
 
-    public static Message StartItsHost => Of($"Start its host.");
+    public static Message StillListedAsNormal => Of($"clustermgr still lists it as normal");
 
     public static Message MarkItBrokenFirst => Of($"Mark it as broken first.");
 
@@ -698,6 +715,8 @@ internal static class UiMessages
     public static Message PartialMatch => Of($"Nothing matches exactly. These only contain your text.");
 
     public static Message NoSuchDisk => Of($"No such disk.");
+
+    public static Message NoDiskHasId(string id) => Of($"No disk has the id {id}.");
 
     public static Message Timeline => Of($"Timeline");
 
@@ -750,7 +769,7 @@ internal static class UiMessages
 
     public static Message FailuresUnmeasured => Of($"not measured");
 
-    public static Message FromTo(string from, string to, string duration, Message note) =>
+    public static Message FromTo(string from, string to, Message duration, Message note) =>
         Of($"{from} to {to} ({duration}{note})");
 
     public static Message IsEstimated => Of($", estimated");

@@ -28,9 +28,14 @@ internal sealed record ClusterChange(EventType Type, string Subject, bool Bad, M
     /// <summary>The blobnode of a disk that has failed; null for any other change.</summary>
     public string? FailedOn { get; init; }
 
-    /// <summary>The text with its subject in front.</summary>
-    public Message Words =>
+    /// <summary>The subject, to put in front of the text; null if there is none, or the text begins with it.</summary>
+    public Message? Heading =>
         Subject.Length == 0
-            ? Text
-            : UiMessages.Named(IsAboutDisk ? UiMessages.DiskId(Subject) : Message.ForSubject(Subject), Text);
+        || (Text.English.StartsWith("{0} ", StringComparison.Ordinal) && $"{Text.Arguments[0]}" == Subject)
+            ? null
+        : IsAboutDisk ? UiMessages.DiskId(Subject)
+        : Message.ForSubject(Subject);
+
+    /// <summary>The text with its subject in front.</summary>
+    public Message Words => Heading is { } heading ? UiMessages.Named(heading, Text) : Text;
 }

@@ -48,7 +48,7 @@ internal static class ClusterChanges
         {
             return null;
         }
-        var lasted = old.Since is { } since ? Message.Verbatim(DurationText.FormatRough(at - since)) : null;
+        var lasted = old.Since is { } since ? DurationText.Describe(at - since) : null;
         lasted = lasted is null || old.HasChanged ? lasted : UiMessages.AtLeast(lasted);
         var outcome = LabelNames.ToLabel(now.Outcome.Value);
         var why = UiMessages.Failure(Message.ForState(outcome), Message.ForDetail(outcome, now.Detail));

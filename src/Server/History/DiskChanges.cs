@@ -83,7 +83,7 @@ internal static class DiskChanges
         return UiMessages.StateWas(
             state,
             isTimeKnown && !record.IsUnderWay
-                ? UiMessages.ForAtLeast(previous, DurationText.FormatRough(record.Since - other.Since))
+                ? UiMessages.ForAtLeast(previous, DurationText.Describe(record.Since - other.Since))
                 : previous
         );
     }

@@ -46,7 +46,7 @@ internal static partial class IncidentMarkdown
                 : IsEndUnknown(incident) ? UiMessages.OrLater(end)
                 : Message.Verbatim(end)
             ),
-            (UiMessages.Duration, Message.Verbatim(DescribeDuration(incident))),
+            (UiMessages.Duration, DescribeDuration(incident)),
             (UiMessages.ClientWritesFailed, Describe(incident.WriteFailures)),
             (UiMessages.ClientReadsFailed, Describe(incident.ReadFailures)),
             (
@@ -82,9 +82,11 @@ internal static partial class IncidentMarkdown
         time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
 
     /// <summary>Formats the duration, with a trailing "+" if the incident may be longer than observed.</summary>
-    public static string DescribeDuration(IncidentRecord incident) =>
-        DurationText.FormatRough(incident.End - incident.Begin)
-        + (incident.Ongoing || IsBeginUnknown(incident) || IsEndUnknown(incident) ? "+" : "");
+    public static Message DescribeDuration(IncidentRecord incident) =>
+        Message.ForDuration(
+            DurationText.FormatRough(incident.End - incident.Begin)
+                + (incident.Ongoing || IsBeginUnknown(incident) || IsEndUnknown(incident) ? "+" : "")
+        );
 
     public static Message DescribeImpact(Impact impact) =>
         Message.ForState(
@@ -111,7 +113,7 @@ internal static partial class IncidentMarkdown
                 UiMessages.FromTo(
                     FormatTime(range.From),
                     FormatTime(range.To),
-                    DurationText.FormatRough(range.To - range.From),
+                    DurationText.Describe(range.To - range.From),
                     range.Estimated ? UiMessages.IsEstimated : Message.Verbatim("")
                 )
             )

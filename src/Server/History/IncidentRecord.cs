@@ -50,9 +50,11 @@ internal sealed record IncidentRecord(
         WriteFailures.IsEmpty ? null : TimeSpan.FromTicks(WriteFailures.Sum(range => (range.To - range.From).Ticks));
 
     /// <summary>The same as text, with a leading "~" if the time is an estimate.</summary>
-    public string? DescribeWritesFailedFor() =>
+    public Message? DescribeWritesFailedFor() =>
         GetWritesFailedFor() is { } time
-            ? (WriteFailures.Any(range => range.Estimated) ? "~" : "") + DurationText.FormatRough(time)
+            ? Message.ForDuration(
+                (WriteFailures.Any(range => range.Estimated) ? "~" : "") + DurationText.FormatRough(time)
+            )
             : null;
 
     /// <summary>Lists the subjects if there are several, because the title names only one.</summary>

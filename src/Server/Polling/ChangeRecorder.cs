@@ -74,7 +74,7 @@ internal sealed class ChangeRecorder(ClusterAnalysis start, ClusterHistory histo
     {
         var pause = now.WallClockAt - old.WallClockAt;
         return old.PolledOnce && pause > history.Incidents.MaxInterval + MaxPause
-            ? new(EventType.Gap, "", false, UiMessages.ExporterPaused(DurationText.FormatRough(pause)))
+            ? new(EventType.Gap, "", false, UiMessages.ExporterPaused(DurationText.Describe(pause)))
             {
                 After = pause < IncidentArchive.MaxAge ? old.WallClockAt : now.WallClockAt - IncidentArchive.MaxAge,
             }

@@ -16,8 +16,8 @@ using MarkdownTable = Markdig.Extensions.Tables.Table;
 namespace ClustermgrExporter.Web;
 
 /// <summary>Serves a file from docs/ as HTML. The runbooks have the anchors that alerts link to. They and the
-/// procedures are
-/// also available in Chinese. ?cluster=NAME fills that cluster's name and addresses into the commands.</summary>
+/// procedures are also available in Chinese. ?cluster=NAME fills that cluster's name and addresses into the
+/// commands.</summary>
 internal sealed partial class ManualEndpoint(string file, string telemetryPath, ClusterRegistry registry)
 {
     private readonly Lazy<string> _html = new(() => Render(EmbeddedFile.Read(file)));
@@ -36,20 +36,26 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         var kept = QueryString.Create(
             query.Where(pair => pair.Key is "cluster" or "member" || RunbookSubject.Parameters.Contains(pair.Key))
         );
+        var language = isChinese ? Language.Chinese : Language.English;
         var html = (isChinese ? _chinese : _html).Value;
+        var poller = HasCommands ? registry.Find(clusterName) : null;
+        var status = poller?.Publication.Status;
         var note =
-            clusterName.Length == 0 || !HasCommands ? null
-            : registry.Find(clusterName) is { } poller
-                ? Fill(poller.Publication.Status, poller.Cluster, query, ref html)
+            status is not null ? Fill(status, poller!.Cluster, query, ref html)
+            : clusterName.Length == 0 || !HasCommands ? null
             : Tag.Paragraph("quiet", UiMessages.ClusterNotConfigured(Quoted.From(clusterName)), ".");
         if (clusterName.Length > 0)
         {
             html = DocumentLink().Replace(html, link => link.Value + WebUtility.HtmlEncode(kept.Value));
         }
+        if (status is not null && file == WebPaths.RunbooksFile)
+        {
+            html = RunbookIncidents.Insert(html, status, language);
+        }
         return new HtmlLayout(telemetryPath)
         {
             Title = GetTitle(file),
-            Language = isChinese ? Language.Chinese : Language.English,
+            Language = language,
             Main = Markup.Join([Links(isChinese, clusterName, kept), note, Markup.FromHtml(html)]),
             Class = file == WebPaths.RunbooksFile ? "runbooks entries" : "runbooks",
             Script = "runbooks.js",
@@ -123,8 +129,8 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
         );
     }
 
-    /// <summary>Fills the cluster into the commands in the HTML. Returns its incidents and a note on what was filled
-    /// in.</summary>
+    /// <summary>Fills the cluster into the commands in the HTML. Returns the list of its incidents, and a note on what
+    /// was filled in.</summary>
     private static Markup Fill(ClusterStatus status, ClusterConfig cluster, IQueryCollection query, ref string html)
     {
         var subject = RunbookSubject.Parse(query, status.Analysis, out var origin);
@@ -145,7 +151,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             status.Incidents.IsEmpty
                 ? null
                 : Tag.Paragraph("notice", UiMessages.AsOf(TimeText.At(status.Snapshot.WallClockAt)), " ", live),
-            .. status.Incidents.Select(incident => IncidentView.RenderAlone(status, incident)),
+            RunbookIncidents.List(status, status.Incidents, "all"),
             Tag.Paragraph("quiet", UiMessages.CommandsAreFor(cluster.Name, members), " ", ofLeader),
             origin is null ? null : Tag.Paragraph("notice origin", origin),
         ]);

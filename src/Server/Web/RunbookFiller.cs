@@ -8,7 +8,7 @@ namespace ClustermgrExporter.Web;
 
 /// <summary>Replaces the placeholders in runbook commands with a cluster's name, addresses and disks.</summary>
 /// <param name="member">The name of the member that the alert is about; "" if there is no such member.</param>
-/// <param name="subject">What the incident that the reader came from is about; null without one.</param>
+/// <param name="subject">What the link to the runbook is about; null without a link.</param>
 internal sealed partial class RunbookFiller(
     ClusterAnalysis analysis,
     ClusterConfig cluster,

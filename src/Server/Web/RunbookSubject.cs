@@ -60,7 +60,7 @@ internal sealed record RunbookSubject(string? Disk, string? Blobnode, string? Ta
             task is null ? null : Message.Verbatim(task),
         ];
         description = parts.OfType<Message>().ToList() is [_, ..] known
-            ? UiMessages.CameFrom(known.Aggregate(Messages.List))
+            ? UiMessages.AboutSubject(known.Aggregate(Messages.List))
             : null;
         return new(
             disk is null ? null : $"{disk.Id}",

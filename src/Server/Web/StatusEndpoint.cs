@@ -27,8 +27,12 @@ internal sealed class StatusEndpoint(
 
     public async Task ServeAsync(HttpContext context)
     {
-        var page = await _renderer.StartNew(() => CreatePage(context).Render(context), CancellationToken.None);
-        await page.WriteAsync(context);
+        // A reader may give up while the request waits for its turn.
+        var page = await _renderer.StartNew(
+            () => context.RequestAborted.IsCancellationRequested ? null : CreatePage(context).Render(context),
+            CancellationToken.None
+        );
+        await (page?.WriteAsync(context) ?? Task.CompletedTask);
     }
 
     private HtmlLayout CreatePage(HttpContext context)
@@ -107,20 +111,30 @@ internal sealed class StatusEndpoint(
             Refresh = new(clusters.Max(status => (DateTimeOffset?)status.Snapshot.WallClockAt), registry.Interval),
         };
 
-    /// <param name="since">The length of the period; the default if it is no duration.</param>
-    private HtmlLayout CreateReportPage(ClusterPoller? selected, string since) =>
-        new(telemetryPath)
+    /// <param name="period">The length of the period; empty for the default.</param>
+    private HtmlLayout CreateReportPage(ClusterPoller? selected, string period)
+    {
+        var span = period.Length == 0 ? FleetReport.DefaultSpan : DurationText.ParseUnbounded(period);
+        return new(telemetryPath)
         {
             Title = UiMessages.Report,
             Refresh = new(null, TimeSpan.FromMinutes(1)),
             Links = LinkList.Render(registry.Links, peers, selected?.Cluster.Name),
             Cluster = selected?.Cluster.Name,
-            Main = new ReportTemplate
-            {
-                Report = periods.CreateReport(selected, DurationText.ParseUnbounded(since) ?? FleetReport.DefaultSpan),
-                Cluster = selected?.Cluster.Name,
-            },
+            Main = span is null
+                ? RenderError(UiMessages.Report, UiMessages.InvalidPeriod(Quoted.From(period)))
+                : new ReportTemplate
+                {
+                    Report = periods.CreateReport(selected, span.Value),
+                    Cluster = selected?.Cluster.Name,
+                    Period = period,
+                },
+            Status = span is null ? StatusCodes.Status400BadRequest : StatusCodes.Status200OK,
         };
+    }
+
+    private static Markup RenderError(Message title, Message text) =>
+        Markup.Join([Tag.Create("h1", [("tabindex", "-1")], title), Tag.Plain("p", text)]);
 
     private HtmlLayout CreateIncidentPage(string id)
     {
@@ -133,10 +147,7 @@ internal sealed class StatusEndpoint(
             Links = LinkList.Render(registry.Links, peers, incident?.Cluster),
             Cluster = incident?.Cluster,
             Main = incident is null
-                ? Markup.Join([
-                    Tag.Create("h1", [("tabindex", "-1")], UiMessages.NoSuchIncident),
-                    Tag.Plain("p", UiMessages.WhyNoIncident),
-                ])
+                ? RenderError(UiMessages.NoSuchIncident, UiMessages.WhyNoIncident)
                 : new PostMortemTemplate { Incident = incident },
             Status = incident is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
             Refresh = new(null, registry.Interval),

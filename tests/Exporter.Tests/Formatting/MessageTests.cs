@@ -54,4 +54,11 @@ public sealed class MessageTests
 
     private static IEnumerable<string> GetArguments(string format) =>
         Regex.Matches(format, @"\{\d+\}").Select(found => found.Value).Order();
+
+    [Fact]
+    public void ADiskIsOnItsHostInChinese() =>
+        Assert.Equal(
+            "磁盘 5，b1:8889 上的 /data/disk1",
+            Language.Chinese.Format(UiMessages.DiskAt("5", "b1:8889", "/data/disk1"))
+        );
 }

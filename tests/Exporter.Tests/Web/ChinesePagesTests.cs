@@ -6,22 +6,18 @@ namespace ClustermgrExporter.Tests.Web;
 
 public sealed partial class ChinesePagesTests
 {
-    /// <summary>Names of programs and terms that Chinese operators use as they are, and the errors of the
-    /// system.</summary>
+    /// <summary>Names of programs and terms that Chinese operators use as they are.</summary>
     private static readonly string[] Terms =
     [
         "clustermgr-exporter history --changes",
         "clustermgr-exporter",
         "disk show",
-        "connection refused",
-        "no answer within",
         "blobnode",
         "shardnode",
         "proxy",
         "scheduler",
         "access",
         "exporter",
-        "leader",
         "follower",
         "learner",
         "raft",
@@ -106,14 +102,19 @@ public sealed partial class ChinesePagesTests
         Assert.Empty(
             FindEnglish(WebUtility.HtmlEncode(IncidentMarkdown.Format(recorded.Incidents[0], Language.Chinese)))
         );
+        Assert.DoesNotMatch(
+            @"\b(MemberDown|QuorumDown)\W+\1",
+            IncidentMarkdown.Format(recorded.Incidents[0], Language.Chinese)
+        );
         Assert.Contains("quorum lost", IncidentMarkdown.Format(recorded.Incidents[0]), StringComparison.Ordinal);
     }
 
-    /// <summary>Finds two English words in a row, outside code, names and the original that a fold offers.</summary>
+    /// <summary>Finds two English words in a row, an English duration or disk state, or a file name, outside code,
+    /// names and the original that a fold offers.</summary>
     private static IEnumerable<string> FindEnglish(string html)
     {
         var text = WebUtility.HtmlDecode(AnyTag().Replace(Untranslated().Replace(html, "|"), "|"));
-        return TwoWords()
+        return English()
             .Matches(Terms.Aggregate(text, (rest, term) => rest.Replace(term, "|", StringComparison.Ordinal)))
             .Select(match => match.Value);
     }
@@ -124,6 +125,6 @@ public sealed partial class ChinesePagesTests
     [GeneratedRegex("<[^>]*>")]
     private static partial Regex AnyTag();
 
-    [GeneratedRegex(@"(?<![\w./-])[A-Za-z][a-z]+(?:,? [a-z]+(?![\w./-]))+")]
-    private static partial Regex TwoWords();
+    [GeneratedRegex(@"(?<![\w./-])[A-Za-z][a-z]+(?:,? [a-z]+(?![\w./-]))+|(?<![\w.])(?:\d+[dhms])+\b|broken|\.md#")]
+    private static partial Regex English();
 }

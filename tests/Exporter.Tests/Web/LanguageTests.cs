@@ -45,12 +45,9 @@ public sealed partial class LanguageTests
         Assert.Empty(EnglishWord().Matches(text).Select(word => word.Value));
     }
 
-    /// <summary>Matches the parts of a page that are not translated: markup, commands, links, original alert texts and
-    /// network errors.</summary>
-    [GeneratedRegex(
-        """<code>.*?</code>|<p lang="en">.*?</p>|no answer within|\w+\.md#[\w-]+|<[^>]*>""",
-        RegexOptions.Singleline
-    )]
+    /// <summary>Matches the parts of a page that are not translated: markup, commands and original alert
+    /// texts.</summary>
+    [GeneratedRegex("""<code>.*?</code>|<p lang="en">.*?</p>|<[^>]*>""", RegexOptions.Singleline)]
     private static partial Regex Untranslated();
 
     [GeneratedRegex(@".{0,30}\b(the|of|is|are|and|in|no|not|for|since|with|to)\b.{0,30}", RegexOptions.IgnoreCase)]

@@ -27,7 +27,7 @@ public sealed partial class OnCallPageTests
         var (hosts, isPartial) = HostSearch.Find(recorded.Polled.Analysis.Storage, text);
 
         // A bare number may be part of a port, and is then shown as a partial match.
-        Assert.Equal(text == "88" || disks == "", isPartial);
+        Assert.Equal(text == "88", isPartial);
         Assert.Equal(
             disks,
             text == "88" ? "" : string.Join(' ', hosts.SelectMany(host => host.Disks).Select(disk => disk.Id))
@@ -64,8 +64,8 @@ public sealed partial class OnCallPageTests
             .ToLookup(host => host.Disks.Count(disk => disk.IsWritable));
 
         Assert.Matches(
-            "(?s)(offline.*Start its host.*){3}",
-            $"{HostTable.RenderDisks(Assert.Single(hosts[0]), hosts[0].Single().Disks)}"
+            "(?s)(offline.*disk show.*){3}",
+            $"{HostTable.RenderDisks(Assert.Single(hosts[0]), hosts[0].Single().Disks, advice: null)}"
         );
         Assert.Contains(Assert.Single(hosts[2]).Disks, disk => disk.Id == 5);
     }
@@ -91,7 +91,7 @@ public sealed partial class OnCallPageTests
 
         Assert.Contains("disk show 5 --watch", own, StringComparison.Ordinal);
         Assert.Contains("disk drop DISK", own, StringComparison.Ordinal);
-        Assert.Contains("an incident about disk 5, ", own, StringComparison.Ordinal);
+        Assert.Contains("About disk 5, ", own, StringComparison.Ordinal);
         Assert.DoesNotContain(
             "disk show 20",
             own[own.IndexOf("id=\"entries\"", StringComparison.Ordinal)..],
@@ -136,6 +136,43 @@ public sealed partial class OnCallPageTests
         recorded.Run(90, "disk 5 broken");
 
         Assert.Single(new ListQuery(word, false, 1).Apply(recorded.Polled.Registry.Statuses));
+    }
+
+    [Theory]
+    [InlineData("60 use idc 1; 500 kill 1 2 3", "no member answers")]
+    [InlineData("60 use idc 1; 500 kill 2 3", "quorum lost")]
+    [InlineData("500 kill 2 3", "quorum lost")]
+    public void TheAgeUnderAHeadlineIsThatOfItsFault(string steps, string fault)
+    {
+        using var run = new MeasuredRun(steps);
+        var status = run.PlayUntil(590).Exporter.Page;
+
+        var html = $"{(Markup)new IncidentsTemplate { Status = status, Last = null }}";
+
+        Assert.Contains(fault, status.Incidents[0].Title, StringComparison.OrdinalIgnoreCase);
+        var since = Regex.Match(html, "datetime=\"([^\"]+)").Groups[1].Value;
+        Assert.InRange(run.ToSeconds(DateTimeOffset.Parse(since, CultureInfo.InvariantCulture)), 500, 530);
+    }
+
+    [Theory]
+    [InlineData(130), InlineData(146)]
+    public void RecoveredNeverStandsAboveFailingWrites(int healedAt)
+    {
+        using var run = new MeasuredRun(
+            $"60 kill 2 3; {healedAt} start 2 3",
+            new() { RefreshInterval = TimeSpan.FromSeconds(10) },
+            hasCanary: true
+        );
+
+        for (var second = healedAt; second < healedAt + 100; second++)
+        {
+            var status = run.PlayUntil(second).Exporter.Page;
+            Assert.False(
+                status.Analysis.Clients.Shown.Writes?.Answer is ClientCan.No or ClientCan.Sometimes
+                    && Regex.IsMatch(status.VerdictText, "^(recovered|no incident)"),
+                $"{second} s: {status.VerdictText}"
+            );
+        }
     }
 
     private static string Render(RecordedCluster recorded, Language language)

@@ -13,7 +13,12 @@ internal sealed partial class MeasuredRun : IDisposable
     private readonly HashSet<string> _refusedDisks = [];
 
     /// <param name="steps">Such as "60 kill 2 3; 180 start 2 3".</param>
-    public MeasuredRun(string steps, SimulatorOptions? options = null, RuleSettings? rules = null)
+    public MeasuredRun(
+        string steps,
+        SimulatorOptions? options = null,
+        RuleSettings? rules = null,
+        bool hasCanary = false
+    )
     {
         _steps = steps
             .Split("; ")
@@ -24,7 +29,11 @@ internal sealed partial class MeasuredRun : IDisposable
         IncidentSteps.Do(Cluster, ["traffic", "100"]);
         IncidentSteps.Do(Cluster, ["busy", "on"]);
         var access = Cluster.State.Services.Where(service => service.Name == "ACCESS");
-        var cluster = StatusCliFixture.Config(Cluster) with { Access = [.. access.Select(one => new Uri(one.Host))] };
+        var cluster = StatusCliFixture.Config(Cluster) with
+        {
+            Access = [.. access.Select(one => new Uri(one.Host))],
+            Canary = hasCanary ? new() { Access = [new(Cluster.GetAccessServices()[0])] } : null,
+        };
         var config = new ExporterConfig { Clusters = [cluster], RuleSettings = rules ?? RuleSettings.Default };
         Exporter = new(config, Cluster, _clock, folder: null);
     }

@@ -37,6 +37,10 @@ public sealed record Incident(
     /// <summary>The cause without the impact, such as "cm-1 is hung"; null if no root cause was found.</summary>
     public Message? Fault { get; init; }
 
+    /// <summary>When <see cref="Fault"/> began, if clients were failing for another reason long before; otherwise
+    /// null.</summary>
+    public DateTimeOffset? FaultSince { get; internal init; }
+
     public bool IsRecovery { get; init; }
 
     /// <summary>Whether the cluster has mended the fault, and only follow-up work is left.</summary>
@@ -84,6 +88,9 @@ public sealed record Incident(
 
     /// <summary>For an incident of several disks or hosts, returns that of one of them; otherwise null.</summary>
     internal Func<Subject, Incident?> Narrow { get; init; } = _ => null;
+
+    /// <summary>The incident reduced to one of its hosts, if it can be.</summary>
+    public Incident ForHost(string url) => Narrow(new(Host: url)) ?? this;
 
     /// <summary>Whether clients are affected now or soon, or data is at risk.</summary>
     public bool IsUrgent => Impact <= Impact.ClientsSoon;

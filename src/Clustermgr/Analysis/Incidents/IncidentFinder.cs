@@ -15,6 +15,9 @@ public static class IncidentFinder
     /// their statistics, and the proxies have dropped their volumes.</summary>
     private static readonly TimeSpan HostFailureIsFeltWithin = TimeSpan.FromMinutes(10);
 
+    /// <summary>Clients can fail for this long before the exporter sees the outage that fails them.</summary>
+    private static readonly TimeSpan OutageIsSeenWithin = TimeSpan.FromMinutes(2);
+
     private static readonly ConditionKind[] OfOutages =
     [
         ConditionKind.ClusterBlind,
@@ -186,6 +189,13 @@ public static class IncidentFinder
         {
             (impact, impactText) = (Impact.ClientsSoon, Messages.WritesAtRisk);
         }
+        var since = GetBegin(analysis, explained, fault.DownSince);
+        var outageSince = explained
+            .Where(condition => OfOutages.Contains(condition.Kind))
+            .Select(analysis.GetBegin)
+            .Concat(fault.DownSince)
+            .DefaultIfEmpty(since)
+            .Min();
         return new(
             cause.Name,
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,
@@ -201,10 +211,11 @@ public static class IncidentFinder
                 && cause.Page == PageKind.HostsDown
                     ? Messages.ThenWritesResume(cause.FixedWhen)
                 : fault.FixedWhen ?? cause.FixedWhen,
-            GetBegin(analysis, explained, fault.DownSince)
+            since
         )
         {
             Fault = fault.What,
+            FaultSince = outageSince - since > OutageIsSeenWithin ? outageSince : null,
             IsRecovery = cause.IsRecovery,
             IsOver = fault.IsOver,
             MayLackQuorum = cause.MayLackQuorum,

@@ -47,7 +47,7 @@ public sealed record SchedulerRecord
             true => IsForwarded ? Messages.SchedulerForwards(Host) : Messages.SchedulerLeads(Host),
             false => Messages.SchedulerLeaderDown,
             null when Outcome is { } outcome => Messages.SchedulerDoesNotAnswer(
-                Detail.Length > 0 ? Detail : LabelNames.ToLabel(outcome)
+                Detail.Length > 0 ? Message.ForError(Detail) : Message.ForState(LabelNames.ToLabel(outcome))
             ),
             null => Detail.Length > 0 ? Message.Verbatim(Detail) : Messages.NotPolledYet,
         };

@@ -32,7 +32,7 @@ internal sealed class RequestsDocument(ClientRequests requests)
         Recent is null
             ? null
             : UiMessages.TimesOfLast(
-                ClientLatency.DescribePeriod(requests.Snapshot),
+                Message.ForDuration(ClientLatency.DescribePeriod(requests.Snapshot)),
                 WriteLatency!.Describe(),
                 ReadLatency!.Describe()
             );

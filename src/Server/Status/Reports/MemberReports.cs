@@ -118,7 +118,8 @@ internal static class MemberReports
         }
         var detail = Message.ForDetail(word, member.Detail);
         var since = snapshot.ToWallClock(member.Since) is { } time ? Markup.Join([", ", TimeText.For(time)]) : null;
-        return new(word) { Html = Markup.Join([HtmlText.Highlight(Message.ForState(word)), detail, since]) };
+        var state = Message.ForState(word).WithEnglish(word.Replace('_', ' '));
+        return new(word) { Html = Markup.Join([HtmlText.Highlight(state), detail, since]) };
     }
 
     private static IEnumerable<Message> Progress(PeerReading peer) =>

@@ -77,7 +77,7 @@ internal static class TaskReports
             .Hosts.Get(service)
             .CountBy(host => host.Liveness)
             .OrderBy(state => state.Key)
-            .Select(state => UiMessages.InState(state.Value, Message.ForState(LabelNames.ToLabel(state.Key))))
+            .Select(state => UiMessages.InState(state.Value, LivenessText.Describe(state.Key)))
             .ToList();
         return states.Count == 0 ? ReportCell.Unknown : ReportCell.From(states.Aggregate(Messages.List));
     }

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Clustermgr.Analysis;
+using Clustermgr.Analysis.Clients;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
@@ -66,7 +67,21 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     }
 
     /// <summary>Whether the cluster has recovered while its alerts are still firing.</summary>
-    public bool IsOver => Incidents.IsEmpty && Firing.Any() && Firing.All(IsFaultGone) && !Alerts.Any(IsAboutToFire);
+    public bool IsOver =>
+        Incidents.IsEmpty
+        && Firing.Any()
+        && Firing.All(IsFaultGone)
+        && !Alerts.Any(IsAboutToFire)
+        && !ShowsFailingClients;
+
+    /// <summary>Whether the tiles say that clients fail. A canary's last attempt can be older than the end of its
+    /// incident.</summary>
+    public bool ShowsFailingClients =>
+        Analysis.Clients.Shown
+            is
+                ({ Answer: not ClientCan.Yes, Failing.IsEmpty: false }, _)
+                or
+                (_, { Answer: not ClientCan.Yes, Failing.IsEmpty: false });
 
     /// <summary>Sorts a fault that is over after all live ones, whatever still fires for it.</summary>
     public int Urgency =>

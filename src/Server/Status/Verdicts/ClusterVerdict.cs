@@ -69,6 +69,10 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         {
             return UiMessages.RequestsHaveFailed;
         }
+        if (status.Incidents.IsEmpty && status.ShowsFailingClients)
+        {
+            return UiMessages.LastRequestsFailed;
+        }
         var (pages, pendingPages, tickets, pendingTickets) = status.Counts;
         var (firing, pending) = (Count(pages, tickets), Count(pendingPages, pendingTickets));
         if (status.IsOver)

@@ -14,7 +14,7 @@ export class Folds {
     main.addEventListener('click', ({ target }) => {
       const fold = target.closest('summary')?.parentElement;
       if (!fold) return;
-      this.#open[fold.open ? 'delete' : 'add'](keyOf(fold, main));
+      for (const key of keysOf(fold)) this.#open[fold.open ? 'delete' : 'add'](key);
       try {
         sessionStorage.setItem(STORED, JSON.stringify([...this.#open]));
       } catch {
@@ -25,13 +25,14 @@ export class Folds {
 
   apply(page) {
     if (this.#open.size === 0) return;
-    for (const fold of page.querySelectorAll('details')) fold.open = this.#open.has(keyOf(fold, page));
+    for (const fold of page.querySelectorAll('details')) fold.open = keysOf(fold).some(key => this.#open.has(key));
   }
 }
 
-/** An incident's own key changes with its diagnosis, so its fold is known by the incident's place. */
-function keyOf(fold, page) {
+/** An incident's own key changes with its diagnosis, so its fold is also known by each of its alerts. */
+function keysOf(fold) {
   const cluster = fold.closest('.detail, .alerts > section')?.dataset.key;
-  const place = [...page.querySelectorAll('.incident')].indexOf(fold.closest('.incident'));
-  return `${cluster} ${place} ${fold.closest('[data-key]').dataset.key}`;
+  const own = fold.closest('[data-key]');
+  const names = fold.matches('.incident > details') ? [fold.parentElement, ...fold.querySelectorAll('li')] : [own];
+  return names.map(name => `${cluster} ${own.dataset.key} ${name.dataset.key}`);
 }

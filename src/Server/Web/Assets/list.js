@@ -3,7 +3,7 @@
 const PAUSE_MS = 200;
 /** Refreshes do not reorder the rows for this long after the pointer has moved over them. */
 const HOLD_MS = 5000;
-const ROWS = '.clusters tbody tr, .alerts > section, .alerts .findings > li';
+const ROWS = '.clusters tbody tr, .alerts > section, .alerts .findings > li, .summarized > li';
 
 export class List {
   #main;
@@ -64,7 +64,8 @@ export class List {
   hold(fresh) {
     // A phone has no pointer, and would scroll after a cluster that moves down.
     const isScrolled = scrollY > 0 && fresh.querySelector('.alerts') !== null;
-    if (!isScrolled && performance.now() - this.#pointed > HOLD_MS) return;
+    const isReport = fresh.querySelector('.report') !== null;
+    if (!isScrolled && !isReport && performance.now() - this.#pointed > HOLD_MS) return;
     const nameOf = row => `${row.parentElement.closest('section')?.dataset.key} ${row.dataset.key}`;
     const places = new Map([...this.#main.querySelectorAll(ROWS)].map((row, i) => [nameOf(row), i]));
     const place = row => places.get(nameOf(row)) ?? places.size;

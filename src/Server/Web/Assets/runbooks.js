@@ -7,9 +7,9 @@ import { pick } from './times.js';
 const anchor = location.hash.toLowerCase();
 if (anchor !== location.hash && document.getElementById(anchor.slice(1))) location.replace(anchor);
 
-// Keep the current runbook entry when the user switches the language.
+// Keep the place when the user switches the language. A Chinese heading contains the anchor of its English original.
 for (const link of document.querySelectorAll('.up a[lang]')) {
-  link.addEventListener('click', () => { link.hash = location.hash; });
+  link.addEventListener('click', () => { link.hash = document.querySelector(':is(h2, h3):target > span[id]')?.id ?? location.hash; });
 }
 
 const voice = document.querySelector('[role=status]');

@@ -21,8 +21,13 @@ internal sealed record ShownDisk(DiskAnalysis Analysis, string Host, DiskRecord?
     /// <summary>Whether its blobnode is down, or sends no heartbeats.</summary>
     public bool IsOffline => Analysis.Services.Hosts.UnusableBlobnodes.Contains(Host);
 
+    /// <summary>Whether its blobnode runs without it, although clustermgr lists it as normal.</summary>
+    public bool IsMissing => Analysis.Services.Hosts.LostDisks.Any(lost => lost.Disk.Id == Id);
+
+    public bool IsUnavailable => Record is null && (IsOffline || IsMissing);
+
     public bool IsWritable =>
-        State == DiskState.Normal && !IsOffline && Measured?.Health is not (DiskHealth.Hung or DiskHealth.Failed);
+        State == DiskState.Normal && !IsUnavailable && Measured?.Health is not (DiskHealth.Hung or DiskHealth.Failed);
 
     /// <summary>Whether a newer disk is at the same path; null if that is not known.</summary>
     private bool? IsReplaced =>
@@ -49,6 +54,8 @@ internal sealed record ShownDisk(DiskAnalysis Analysis, string Host, DiskRecord?
         var units =
             State == DiskState.Normal ? Chunks?.Used : Analysis.Snapshot.Disks.Progress.GetValueOrDefault(Id)?.Left;
         var (mayBePulled, reason) = PullDecision.Decide(State, units, Path);
-        return IsReplaced is true ? (false, UiMessages.DiskWasReplaced) : (mayBePulled & !IsReplaced, reason);
+        return IsReplaced is true ? (false, UiMessages.DiskWasReplaced)
+            : IsUnavailable ? (false, UiMessages.StillListedAsNormal)
+            : (mayBePulled & !IsReplaced, reason);
     }
 }

@@ -66,7 +66,7 @@ internal sealed record ShownHost(DiskAnalysis Analysis, string Service, string U
             return (isUp ? Message.ForState("running") : UiMessages.MemberDoesNotAnswer, !isUp);
         }
         var liveness = Analysis.Services.Hosts.Find(Url)?.Liveness;
-        var process = liveness is { } known ? Message.ForState(LabelNames.ToLabel(known)) : null;
+        var process = liveness is { } known ? LivenessText.Describe(known) : null;
         var faults = Disks.Select(disk => disk.FindFault()).OfType<(int Rank, Message Words)>().ToList();
         if (faults.Count == 0)
         {

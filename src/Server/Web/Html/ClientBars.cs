@@ -33,7 +33,7 @@ internal static class ClientBars
         var words =
             failed == 0
                 ? UiMessages.NoFailureKnown
-                : UiMessages.FailedFor(DurationText.Format(TimeSpan.FromMinutes(failed)));
+                : UiMessages.FailedFor(Message.ForDuration(DurationText.Format(TimeSpan.FromMinutes(failed))));
         return parts.TrueForAll(part => part.Class == "track")
             ? null
             : Tag.Plain(

@@ -58,7 +58,8 @@ internal static class HostTable
     public static ReportCell State(ShownHost host) =>
         host.DescribeState() is var (words, isOdd) ? ReportCell.From(words, isOdd) : ReportCell.Unknown;
 
-    public static Markup RenderDisks(ShownHost host, IEnumerable<ShownDisk> disks)
+    /// <param name="advice">The steps of the host's incident; null without one.</param>
+    public static Markup RenderDisks(ShownHost host, IEnumerable<ShownDisk> disks, Markup? advice)
     {
         var table = new TableBuilder<ShownDisk>(
             disks.OrderBy(disk => (disk.FindFault()?.Rank ?? int.MaxValue, disk.Id))
@@ -76,7 +77,7 @@ internal static class HostTable
             )
             .AddNumber(UiMessages.ChunksUsed, disk => UsedShare(disk.Chunks?.Used, disk.Chunks?.Free))
             .AddNumber(UiMessages.Free, disk => ReportCell.Count(disk.Chunks?.Free))
-            .Add(UiMessages.MayBePulled, DescribePull)
+            .Add(UiMessages.MayBePulled, disk => DescribePull(disk, advice))
             .Build("disks");
         return Table.Render(UiMessages.DisksOf(host.Url), table);
     }
@@ -84,16 +85,17 @@ internal static class HostTable
     private static ReportCell State(ShownDisk disk) =>
         disk.Record is { } record
             ? ReportCell.From(disk.Analysis.Snapshot.Disks.Describe(record), isOdd: record.State == DiskState.Broken)
+        : disk.IsMissing ? ReportCell.State("missing", isOdd: true)
         : disk.IsOffline ? ReportCell.State("offline", isOdd: true)
         : ReportCell.State(disk.State == DiskState.Readonly ? "read-only" : "normal");
 
-    private static ReportCell DescribePull(ShownDisk disk) =>
+    private static ReportCell DescribePull(ShownDisk disk, Markup? advice) =>
         disk.DecidePull() switch
         {
             (true, var reason) => new("yes") { Html = Markup.Join([Messages.Yes, Tag.Plain("small", reason)]) },
             (false, var reason) => new("no")
             {
-                Html = Markup.Join([Messages.No, Tag.Plain("small", reason, " – ", DescribeNextStep(disk))]),
+                Html = Markup.Join([Messages.No, Tag.Plain("small", reason, " – ", DescribeNextStep(disk, advice))]),
             },
             _ => new("unknown")
             {
@@ -101,7 +103,7 @@ internal static class HostTable
             },
         };
 
-    private static Markup? DescribeNextStep(ShownDisk disk)
+    private static Markup? DescribeNextStep(ShownDisk disk, Markup? advice)
     {
         var snapshot = disk.Analysis.Snapshot;
         var procedures = $"{WebPaths.OperationsFile}?cluster={Uri.EscapeDataString(snapshot.Cluster)}&disk={disk.Id}";
@@ -110,8 +112,10 @@ internal static class HostTable
             { Record.IsUnderWay: true } => AlertItems.RenderCommand(
                 CommandText.Create($"disk show {disk.Id} --watch", snapshot)
             ),
-            { Record: not null } => AlertItems.RenderCommand(CommandText.Create($"disk show {disk.Id}", snapshot)),
-            { IsOffline: true } => UiMessages.StartItsHost,
+            { IsUnavailable: true } when advice is not null => advice,
+            { Record: not null } or { IsUnavailable: true } => AlertItems.RenderCommand(
+                CommandText.Create($"disk show {disk.Id}", snapshot)
+            ),
             { Measured.Health: DiskHealth.Hung or DiskHealth.Failed } => Tag.Link(
                 $"{procedures}#replacing-a-disk",
                 UiMessages.MarkItBrokenFirst

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Formatting;
@@ -18,6 +19,12 @@ internal static class IncidentView
     /// <summary>The title states the worst impact, which may have lasted for only a part of the incident.</summary>
     public static Markup? DescribeFailedWrites(IncidentRecord incident) =>
         incident.DescribeWritesFailedFor() is { } time ? Markup.Join([" ", UiMessages.WritesFailedFor(time)]) : null;
+
+    /// <summary>Renders the first steps of the incident that blames a process; null if none does.</summary>
+    public static Markup? RenderAdvice(ClusterAnalysis analysis, string url) =>
+        analysis.Incidents.FirstOrDefault(incident => incident.Culprits.Contains(url))?.ForHost(url) is { } blaming
+            ? Markup.Join(blaming.Instructions.Where(step => !step.CanWait).Select(step => (Markup)step.Sentence), " ")
+            : null;
 
     /// <summary>Renders an incident without its alerts, for the runbook page.</summary>
     public static Markup RenderAlone(ClusterStatus status, Incident incident) =>

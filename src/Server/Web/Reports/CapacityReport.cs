@@ -52,7 +52,7 @@ internal sealed class CapacityReport(ClusterStatus status)
                 ByteSizeText.Format(growth),
                 basis,
                 days,
-                IncidentMarkdown.FormatTime(FullOn!.Value)[..10]
+                FormatDate(FullOn!.Value)
             ),
             _ when Space is null => UiMessages.Named(UiMessages.ForecastLabel, UiMessages.NotKnown),
             _ when status.Snapshot.WallClockAt < known => UiMessages.NoForecastBefore(
@@ -61,6 +61,14 @@ internal sealed class CapacityReport(ClusterStatus status)
             _ => UiMessages.NoGrowthSeen,
         };
     }
+
+    internal Message SummarizeForecast() =>
+        SpaceForecast.IsFull(status.Analysis) is true ? UiMessages.ItIsFull
+        : Forecast is { IsOverAYear: true } ? UiMessages.NotFullWithinAYear
+        : FullOn is { } date ? UiMessages.FullOn(FormatDate(date))
+        : UiMessages.NoForecast;
+
+    private static string FormatDate(DateTimeOffset time) => IncidentMarkdown.FormatTime(time)[..10];
 
     /// <summary>Null also if the date is over a century away.</summary>
     private DateTimeOffset? FullOn =>

@@ -12,7 +12,7 @@ internal static class ReportText
     [
         (UiMessages.TimeInUtc, incident => Message.Verbatim(Format(incident.Begin))),
         (UiMessages.Cause, IncidentMarkdown.DescribeCause),
-        (UiMessages.Duration, incident => Message.Verbatim(IncidentMarkdown.DescribeDuration(incident))),
+        (UiMessages.Duration, IncidentMarkdown.DescribeDuration),
         (UiMessages.WorstImpact, DescribeImpact),
     ];
 
@@ -38,7 +38,16 @@ internal static class ReportText
                     new(3, UiMessages.ReportCapacity, ListCapacity(cluster.Capacity)),
                 ]
             )
-            .Prepend(new(1, GetTitle(report), ListOverview(report)));
+            .Prepend(
+                new(
+                    1,
+                    GetTitle(report),
+                    report.Share is { } share ? [UiMessages.OnlyThisShard(share.Shard, share.Count)] : []
+                )
+                {
+                    Summarized = report.Clusters.Count > 1 ? report.Clusters : [],
+                }
+            );
 
     public static string ToMarkdown(FleetReport report, Language language)
     {
@@ -60,7 +69,8 @@ internal static class ReportText
             {
                 AddRow(Columns.Select(column => Escape(column.Cell(incident))));
             }
-            foreach (var (index, line) in section.Lines.Index())
+            var lines = section.Lines.Concat(section.Summarized.Select(cluster => Summarize(cluster, cluster.Cluster)));
+            foreach (var (index, line) in lines.Index())
             {
                 text.Append(index == 0 ? "\n- " : "- ").Append(Escape(line)).Append('\n');
             }
@@ -71,19 +81,18 @@ internal static class ReportText
         void AddRow(IEnumerable<string> cells) => text.Append("| ").AppendJoin(" | ", cells).Append(" |\n");
     }
 
-    private static IEnumerable<Message> ListOverview(FleetReport report) =>
-        [
-            .. report.Share is { } share ? [UiMessages.OnlyThisShard(share.Shard, share.Count)] : (Message[])[],
-            .. report.Clusters.Count > 1 ? report.Clusters.Select(Summarize) : [],
-        ];
-
-    private static Message Summarize(ClusterReport cluster)
+    /// <param name="name">The cluster's name, or a link with it.</param>
+    public static Message Summarize(ClusterReport cluster, object name)
     {
-        var incidents = HtmlText.Counted(cluster.Period.Causes.Sum(cause => cause.Incidents), "incident");
+        var counts = Messages.List(
+            HtmlText.Counted(cluster.Period.Causes.Sum(cause => cause.Incidents), "incident"),
+            HtmlText.Counted(cluster.Period.FailedDisks.Sum(host => host.Disks.Count), "failed disk")
+        );
         return UiMessages.ReportLine(
-            cluster.Cluster,
+            name,
             cluster.Words,
-            cluster.Period.Partial ? UiMessages.InThePartSeen(incidents) : incidents
+            cluster.Period.Partial ? UiMessages.InThePartSeen(counts) : counts,
+            cluster.Capacity.SummarizeForecast()
         );
     }
 
@@ -147,7 +156,7 @@ internal static class ReportText
 
     private static Message Describe(IGrouping<GapKind, TimeRange> gaps)
     {
-        var time = DurationText.FormatRough(TimeSpan.FromTicks(gaps.Sum(gap => (gap.To - gap.From).Ticks)));
+        var time = DurationText.Describe(TimeSpan.FromTicks(gaps.Sum(gap => (gap.To - gap.From).Ticks)));
         var longest = gaps.OrderBy(gap => gap.From - gap.To).Take(MaxGaps).OrderBy(gap => gap.From);
         var ranges =
             string.Join(", ", longest.Select(gap => $"{Format(gap.From)} – {Format(gap.To)}"))
@@ -229,4 +238,7 @@ internal sealed record ReportSection(int Level, Message Heading, IEnumerable<Mes
 {
     /// <summary>The rows of a table before the lines.</summary>
     public ImmutableArray<IncidentRecord> Incidents { get; init; } = [];
+
+    /// <summary>The clusters that get one line each, after the other lines.</summary>
+    public IReadOnlyList<ClusterReport> Summarized { get; init; } = [];
 }
