@@ -40,6 +40,8 @@ internal static class UiMessages
 
     public static Message OpenIncidents => Of($"Open incidents");
 
+    public static Message OtherIncidents => Of($"Open incidents that do not use this runbook");
+
     public static Message ChangeTheCodeMode(string idcs) => Of($"If {idcs} cannot return soon, change the code mode.");
 
     public static Message FixedWhen => Of($"Fixed when");

@@ -151,7 +151,7 @@ internal sealed partial class ManualEndpoint(string file, string telemetryPath, 
             status.Incidents.IsEmpty
                 ? null
                 : Tag.Paragraph("notice", UiMessages.AsOf(TimeText.At(status.Snapshot.WallClockAt)), " ", live),
-            RunbookIncidents.List(status, status.Incidents, "all"),
+            RunbookIncidents.List(status, status.Incidents, "all", UiMessages.OpenIncidents),
             Tag.Paragraph("quiet", UiMessages.CommandsAreFor(cluster.Name, members), " ", ofLeader),
             origin is null ? null : Tag.Paragraph("notice origin", origin),
         ]);

@@ -1,4 +1,5 @@
 using Clustermgr.Analysis.Incidents;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 using ClustermgrExporter.Web.Html;
@@ -22,15 +23,15 @@ internal static partial class RunbookIncidents
                     .ToList();
                 var shown = Markup.Join([
                     .. own.Select(incident => IncidentView.RenderAlone(status, incident)),
-                    List(status, status.Incidents.Except(own), "others"),
+                    List(status, status.Incidents.Except(own), "others", UiMessages.OtherIncidents),
                 ]);
                 return heading.Value + shown.Render(language);
             });
 
     /// <summary>Renders one line for each incident, without its commands; null if there is none.</summary>
-    public static Markup? List(ClusterStatus status, IEnumerable<Incident> incidents, string style) =>
+    public static Markup? List(ClusterStatus status, IEnumerable<Incident> incidents, string style, Message label) =>
         incidents.Select(incident => RenderLine(status, incident)).ToArray() is [_, ..] lines
-            ? Tag.Create("ul", [("class", $"open panel {style}"), ("aria-label", UiMessages.OpenIncidents)], lines)
+            ? Tag.Create("ul", [("class", $"open panel {style}"), ("aria-label", label)], lines)
             : null;
 
     private static Markup RenderLine(ClusterStatus status, Incident incident)
