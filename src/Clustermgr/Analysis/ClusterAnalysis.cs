@@ -166,10 +166,9 @@ public sealed class ClusterAnalysis
         ClientAnalysis.Analyze(services.Raft, services, new DiskAnalysis(services.Raft, services));
 
     /// <summary>Whether a condition that would indicate this cause is currently unknown.</summary>
-    public bool CannotRuleOut(string cause) =>
+    public bool CannotRuleOut(Cause cause) =>
         Diagnosis.Conditions.Any(condition =>
-            condition.State == ConditionState.Unknown
-            && Causes.All.Any(row => row.Name == cause && row.Explains.Contains(condition.Kind))
+            condition.State == ConditionState.Unknown && cause.Explains(condition.Kind)
         );
 
     public Incident? FindIncident(Condition? condition) =>

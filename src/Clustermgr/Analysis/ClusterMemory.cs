@@ -5,7 +5,6 @@ using Clustermgr.Analysis.Hosts;
 using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Members;
 using Clustermgr.Analysis.Paging;
-using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Access;
 
@@ -49,20 +48,14 @@ public sealed record ClusterMemory
     /// <summary>When a scheduler last reported a lost blob while no volume was at risk.</summary>
     public DateTimeOffset? BlobLostAt { get; init; }
 
+    /// <summary>For the pager, and for storage. Earlier stages read <see cref="FromPages"/>.</summary>
     public PageList Paging { get; init; } = PageList.None;
 
     /// <summary>A one-off check cannot wait, so it takes each fault as lasting, and opens pages without their
     /// delays.</summary>
     public bool IsOneOffCheck { get; init; }
 
-    internal bool HasOutagePaged => Paging.IsOutageOpen;
-
-    internal bool HaveRequestsKeptFailing =>
-        IsOneOffCheck
-        || Paging.Timers.Any(timer =>
-            timer.Trigger == PageTrigger.RequestsFail
-            || (timer.Trigger == PageTrigger.AccessDown && Paging.IsOpen(timer.Key))
-        );
+    internal PageFeedback FromPages => new(Paging);
 
     /// <summary>The requests through all measured access services.</summary>
     public TrafficWindow Requests { get; init; } = TrafficWindow.None;

@@ -50,7 +50,7 @@ internal sealed class ClusterTracker(ClusterMemory memory)
             MemberHostLastDownAt = last.Raft.HostLastDownAt,
             ExpiredDisks = last.Storage.RememberExpiry(),
             StatisticsTerm = last.Snapshot.LastStatistics?.Raft.Term,
-            HungDisks = last.Storage.FindHungDisks(last.Paging.IsPagedAsHung),
+            HungDisks = last.Storage.FindHungDisks(new PageFeedback(last.Paging).IsPagedAsHung),
             Leading = LeadingIncident.Remember(last.Diagnosis, last.Incidents),
             Requests = last.Clients.Requests.Window,
             Verdicts = last.Clients.Requests.Verdicts,

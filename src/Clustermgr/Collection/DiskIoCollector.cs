@@ -58,7 +58,7 @@ public sealed class DiskIoCollector(
                 .. RespondingHosts
                     .Where(host => FindStalls(host).Any(found => found.Stall.Samples >= 2))
                     .Union(regular)
-                    .Union(RespondingHosts.Intersect(state.Analysis.Memory.Paging.HostsOfEndedHangs)),
+                    .Union(RespondingHosts.Intersect(state.Analysis.Memory.FromPages.HostsOfEndedHangs)),
             ],
             ct
         );

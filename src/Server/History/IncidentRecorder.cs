@@ -188,8 +188,8 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         );
         var isUnexplained =
             (FindCounted(clients, ofReads: false) ?? FindCounted(clients, ofReads: true)) is not null
-            && !found.Any(incident => FaultAreas.CanFailClients(incident.Cause))
-            && FindOwner(now) is null or { Record.Cause: "cause_unknown" };
+            && !found.Any(incident => incident.Cause.CanFailClients)
+            && (FindOwner(now)?.Record.Cause ?? Cause.Unknown) == Cause.Unknown;
         return isUnexplained ? found.Add(IncidentFinder.CreateUnexplained(analysis.Diagnosis)) : found;
     }
 
@@ -286,18 +286,18 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     private static RequestCount Settle(RequestCount counted, RequestCount old) =>
         old.Failed > counted.Failed ? old : counted;
 
-    private OpenIncident? Find(string? cause) => _open.FindLast(open => open.Record.Causes.Contains(cause!));
+    private OpenIncident? Find(Cause? cause) => _open.FindLast(open => open.Record.Causes.Contains(cause!));
 
     /// <summary>Finds the open incident that a new cause continues; null if the cause is a fault of its own.</summary>
     private OpenIncident? Join(Incident next, ClusterAnalysis analysis, DateTimeOffset now) =>
         _open.FindLast(open =>
-            FaultAreas.IsSymptom(next.Cause) || FaultAreas.IsSymptom(open.Record.Cause)
+            next.Cause.IsSymptom || open.Record.Cause.IsSymptom
                 ? open.Record.Impact <= Impact.ClientsSoon
-                    && FaultAreas.CanFailClients(next.Cause)
+                    && next.Cause.CanFailClients
                     && now - open.CouldFailClientsAt < SettleTime
                     && (open.IsUrgent || now - open.ChangedAt < SettleTime)
                 : now - open.QuietSince < SettleTime
-                    && FaultAreas.Find(next.Cause) == FaultAreas.Find(open.Record.Cause)
+                    && next.Cause.Area == open.Record.Cause.Area
                     && !analysis.FoundIncidents.Any(found => open.Record.Causes.Contains(found.Cause))
         );
 
@@ -316,7 +316,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         }
         var culprits = present.Where(OpenIncident.IsFault).SelectMany(incident => incident.Culprits).ToList();
         if (
-            (!open.HasFault || FaultAreas.IsAboutProcesses(fault.Cause))
+            (!open.HasFault || fault.Cause.IsAboutProcesses)
             && open is { Culprits.Count: > 0, Splits: < MaxSplits, IsUnconfirmed: false }
             && culprits.Count > 0
             && !open.Culprits.Overlaps(culprits)
@@ -347,7 +347,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     {
         // A disk pages at once, so a page from before a restart tells when it failed.
         var since = analysis
-            .Paging.Open.Where(page => page.Cause == first.Cause && FaultAreas.IsAboutDisks(page.Cause))
+            .Paging.Open.Where(page => page.Cause == first.Cause && first.Cause.IsAboutDisks)
             .Where(page => page.Since < analysis.Snapshot.BeganAt && page.State != PageState.Recovering)
             .Select(page => page.Since)
             .Append(first.Since)
@@ -365,12 +365,12 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             .InfiniteSequence(0, 1)
             .Select(seconds => now.AddSeconds(seconds))
             .Prepend(begin)
-            .Select(time => IncidentId.Create(cluster, first.Cause, time))
+            .Select(time => IncidentId.Create(cluster, first.Cause.Name, time))
             .First(candidate => !IsFinished(candidate) && !_open.Exists(other => other.Record.Id == candidate));
         var open = OpenIncident.Create(id, cluster, first, begin);
         open.Splits = splits;
         open.ChangedAt = now;
-        open.CouldFailClientsAt = FaultAreas.CanFailClients(first.Cause) ? now : null;
+        open.CouldFailClientsAt = first.Cause.CanFailClients ? now : null;
         if (_gap is { } gap && begin - gap.To < SettleTime)
         {
             open.AddUnobserved(gap);
@@ -386,7 +386,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         {
             open.AddUnobserved(_gap);
             open.QuietSince = now;
-            open.CouldFailClientsAt = isBridged && open.Record.Causes.Any(FaultAreas.CanFailClients) ? now : null;
+            open.CouldFailClientsAt = isBridged && open.Record.Causes.Any(cause => cause.CanFailClients) ? now : null;
             open.ChangedAt = isBridged ? now : now - SettleTime;
         }
         if (!isBridged)

@@ -88,7 +88,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         );
     }
 
-    public static bool IsFault(Incident incident) => !incident.IsRecovery && !FaultAreas.IsSymptom(incident.Cause);
+    public static bool IsFault(Incident incident) => !incident.IsRecovery && !incident.Cause.IsSymptom;
 
     /// <summary>Takes over what was added to an incident since its earlier state.</summary>
     public void TakeOver(OpenIncident whole, IncidentRecord earlier)
@@ -131,7 +131,7 @@ internal sealed class OpenIncident(IncidentRecord record)
         {
             ChangedAt = now;
         }
-        CouldFailClientsAt = present.Any(one => FaultAreas.CanFailClients(one.Cause)) ? now : CouldFailClientsAt;
+        CouldFailClientsAt = present.Any(one => one.Cause.CanFailClients) ? now : CouldFailClientsAt;
         BlamedAt = present.Any(incident => incident.FailsClients) ? now : BlamedAt;
         foreach (var incident in present.Where(incident => !incident.IsRecovery))
         {
@@ -179,7 +179,7 @@ internal sealed class OpenIncident(IncidentRecord record)
                 if (
                     change is { IsAboutDisk: true, Bad: true }
                     && !(at > OutageEndedAt)
-                    && FaultAreas.IsAboutDisks(Record.Cause)
+                    && Record.Cause.IsAboutDisks
                     && (change.Part.Length == 0 || Culprits.Contains(change.Subject))
                 )
                 {
@@ -244,7 +244,8 @@ internal sealed class OpenIncident(IncidentRecord record)
     private void UseTitleIfWorse(Incident incident)
     {
         var size = (Percent: incident.FailedPercent ?? 0, incident.Extent);
-        var isExplained = Record.Cause is "cause_unknown" or "clients_hurt" && incident.Cause != Record.Cause;
+        var isExplained =
+            (Record.Cause == Cause.Unknown || Record.Cause == Cause.ClientsHurt) && incident.Cause != Record.Cause;
         var isLarger =
             (incident.Cause, incident.Impact) == (Record.Cause, Record.Impact) && size.CompareTo(_titled ??= size) > 0;
         if (incident.Impact < Record.Impact || (isExplained && incident.Fault is not null) || isLarger)

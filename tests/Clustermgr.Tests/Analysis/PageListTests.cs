@@ -36,7 +36,10 @@ public sealed class PageListTests
     [InlineData(PageKind.DiskHung, "", true)]
     [InlineData(PageKind.DiskBroken, "7", false)]
     public void ADiskIsPagedAsHungByItsOwnPageOrThatOfSeveralDisks(PageKind kind, string disk, bool isPaged) =>
-        Assert.Equal(isPaged, new PageList([Create(new(kind, disk: disk))], []).IsPagedAsHung(7));
+        Assert.Equal(
+            isPaged,
+            new PageFeedback(new([Create(PageKey.Parse(kind, "", disk: disk))], [])).IsPagedAsHung(7)
+        );
 
     [Fact]
     public void HostsOfEndedHangsAreThoseOfRecoveringAndResolvedPages()
@@ -46,17 +49,17 @@ public sealed class PageListTests
             Resolved =
             [
                 Hang("resolved", Start),
-                Create(new(PageKind.HostsDown, host: "down")) with
+                Create(PageKey.Parse(PageKind.HostsDown, "", host: "down")) with
                 {
                     GoneSince = Start,
                 },
             ],
         };
 
-        Assert.Equal(["recovering", "resolved"], list.HostsOfEndedHangs);
+        Assert.Equal(["recovering", "resolved"], new PageFeedback(list).HostsOfEndedHangs);
 
         static Page Hang(string host, DateTimeOffset? goneSince) =>
-            Create(new(PageKind.DiskHung, host: host)) with
+            Create(PageKey.Parse(PageKind.DiskHung, "", host: host)) with
             {
                 GoneSince = goneSince,
             };

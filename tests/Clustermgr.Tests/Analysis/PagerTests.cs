@@ -92,7 +92,7 @@ public sealed class PagerTests
     [InlineData(false, "620 down", "0 - none, 615 Firing 1")]
     [InlineData(true, "620 down", "0 Recovering none, 15 Firing none, 105 Firing 1")]
     public void ARestoredPageWaitsFor90SecondsAtMost(bool isRestored, string phases, string timeline) =>
-        Assert.Equal(timeline, Play(new(PageKind.MemberFault, "b"), phases, isRestored));
+        Assert.Equal(timeline, Play(PageKey.Parse(PageKind.MemberFault, "b"), phases, isRestored));
 
     [Theory]
     [InlineData(PageState.Held, true)]
@@ -160,7 +160,7 @@ public sealed class PagerTests
             Sidecars = CreatePeers([new(page, subject, "", "")], access),
         };
 
-        Assert.Equal(counts, new SidecarPages(snapshot).ClearedByPeers.Any());
+        Assert.Equal(counts, new SidecarPages(snapshot).ClearedByPeers.Count > 0);
     }
 
     /// <summary>A sidecar that has lost its network finds its own access service dead, and later sees it work.
@@ -178,7 +178,10 @@ public sealed class PagerTests
             Sidecars = CreatePeers([], access),
         };
 
-        Assert.Equal(isLeft, new SidecarPages(snapshot).GetWitnesses(new(PageKind.AllClientsFail, subject)).Any());
+        Assert.Equal(
+            isLeft,
+            new SidecarPages(snapshot).GetWitnesses(PageKey.Parse(PageKind.AllClientsFail, subject)).Any()
+        );
     }
 
     private static string Play(PageKey key, string phases, bool isRestored = false)

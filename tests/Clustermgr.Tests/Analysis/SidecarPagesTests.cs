@@ -64,11 +64,11 @@ public sealed class SidecarPagesTests
         var sidecar = new SidecarPages(Play(CutOff).Analysis.Snapshot);
 
         var fault = sidecar.DoubtLostQuorum(
-            new(new(PageKind.AllClientsFail, "clients"), PageTrigger.ClientsCannotWrite, null)
+            new(PageKey.Parse(PageKind.AllClientsFail, "clients"), PageTrigger.ClientsCannotWrite, null)
         );
 
         Assert.Equal("No client can write, or the host of c is cut off.", $"{fault.Sentences[0]}");
-        Assert.Equal(TimeSpan.Zero, fault.MinDelay);
+        Assert.Empty(fault.Holds);
     }
 
     [Theory]
@@ -110,10 +110,12 @@ public sealed class SidecarPagesTests
     {
         var sidecar = new SidecarPages(Play(CutOff).Analysis.Snapshot);
 
-        Assert.True(sidecar.IsOverruled(new(PageKind.MemberFault, "a")));
-        Assert.True(sidecar.IsOverruled(new(PageKind.AllClientsFail, "clients")));
-        Assert.False(sidecar.IsOverruled(new(PageKind.AllClientsFail, "requests")));
-        Assert.False(new SidecarPages(Play("15").Analysis.Snapshot).IsOverruled(new(PageKind.MemberFault, "a")));
+        Assert.True(sidecar.IsOverruled(PageKey.Parse(PageKind.MemberFault, "a")));
+        Assert.True(sidecar.IsOverruled(PageKey.Parse(PageKind.AllClientsFail, "clients")));
+        Assert.False(sidecar.IsOverruled(PageKey.Parse(PageKind.AllClientsFail, "requests")));
+        Assert.False(
+            new SidecarPages(Play("15").Analysis.Snapshot).IsOverruled(PageKey.Parse(PageKind.MemberFault, "a"))
+        );
     }
 
     [Theory]
@@ -124,7 +126,7 @@ public sealed class SidecarPagesTests
     {
         var page = new Page(new(PageKind.QuorumDown), Start, default, "", "", []) { State = state };
         var timer = new PageTimer(
-            new(PageKind.AllClientsFail, "clients"),
+            PageKey.Parse(PageKind.AllClientsFail, "clients"),
             PageTrigger.ClientsCannotWrite,
             default,
             default
@@ -146,7 +148,7 @@ public sealed class SidecarPagesTests
 
         var fault = sidecar.DoubtLostQuorum(new(new(PageKind.QuorumDown), PageTrigger.QuorumLost, null));
 
-        Assert.Equal(seconds, fault.MinDelay.TotalSeconds);
+        Assert.Equal(seconds, GetHeldSeconds(fault));
     }
 
     [Theory]
@@ -161,19 +163,22 @@ public sealed class SidecarPagesTests
         int seconds
     )
     {
-        var fault = new PageCandidate(new(kind, subject), PageTrigger.RequestsFail, null);
+        var fault = new PageCandidate(PageKey.Parse(kind, subject), PageTrigger.RequestsFail, null);
 
-        Assert.Equal(seconds, Play(script).Analysis.Sidecar.DoubtOtherMember(fault).MinDelay.TotalSeconds);
+        Assert.Equal(seconds, GetHeldSeconds(Play(script).Analysis.Sidecar.DoubtOtherMember(fault)));
     }
 
     [Fact]
     public void ACentralExporterWithoutAMajorityBlamesAMemberAtOnce()
     {
-        var fault = new PageCandidate(new(PageKind.MemberFault, "a"), PageTrigger.RequestsFail, null);
+        var fault = new PageCandidate(PageKey.Parse(PageKind.MemberFault, "a"), PageTrigger.RequestsFail, null);
 
-        Assert.Equal(TimeSpan.Zero, PagedCluster.Play(CutOff).Analysis.Sidecar.DoubtOtherMember(fault).MinDelay);
+        Assert.Empty(PagedCluster.Play(CutOff).Analysis.Sidecar.DoubtOtherMember(fault).Holds);
     }
 
     private static PagedCluster Play(string script) =>
         PagedCluster.Play(script, accessServices: 2, new SidecarWithPeers("c"));
+
+    private static double GetHeldSeconds(PageCandidate fault) =>
+        fault.Holds.Select(hold => hold.GetDelay(default, new()).TotalSeconds).DefaultIfEmpty().Max();
 }

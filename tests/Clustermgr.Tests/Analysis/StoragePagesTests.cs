@@ -121,7 +121,7 @@ public sealed class StoragePagesTests
     {
         var page = Assert.Single(PagedCluster.Play("600 no-lists broken=121").Analysis.Paging.Open);
 
-        Assert.Equal(new(PageKind.DiskBroken, "blobnode disks"), page.Key);
+        Assert.Equal(PageKey.Parse(PageKind.DiskBroken, "blobnode disks"), page.Key);
         Assert.Equal("1 blobnode disk is broken in z1", page.Title);
         Assert.Equal("Check that the repair begins, and do not pull a disk before it has ended.", page.Advice);
     }
@@ -190,7 +190,7 @@ public sealed class StoragePagesTests
         var open = PagedCluster.Play("60 shardnode hung=121").Analysis.Paging.Open;
 
         Assert.Equal(21, open.Count(page => page.Key.Kind == PageKind.DiskBroken));
-        Assert.Contains(new(PageKind.DiskBroken, "others"), open.Select(page => page.Key));
+        Assert.Contains(PageKey.Parse(PageKind.DiskBroken, "others"), open.Select(page => page.Key));
         Assert.Contains(open, page => page.Key is { Kind: PageKind.DiskHung, Disk: "121" });
     }
 }

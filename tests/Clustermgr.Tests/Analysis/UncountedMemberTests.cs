@@ -15,7 +15,10 @@ public sealed class UncountedMemberTests
 
         var (running, fresh) = (Install(stopped), Install(Of("a", "b", "c")));
 
-        Assert.Equal(fresh.Incidents.Select(found => found.Cause), running.Incidents.Select(found => found.Cause));
+        Assert.Equal(
+            fresh.Incidents.Select(found => found.Cause.Name),
+            running.Incidents.Select(found => found.Cause.Name)
+        );
         Assert.False(running.Diagnosis.Holds(ConditionKind.MemberUncounted));
         Assert.Equal(0, running.Snapshot.RecentStatistics!.Blobnodes!.Disks);
 
@@ -48,7 +51,7 @@ public sealed class UncountedMemberTests
         var analysis = new ClusterAnalysis(snapshot);
 
         Assert.Equal("c", Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberUncounted)).Subject.Member);
-        Assert.Contains(analysis.Incidents, incident => incident.Cause == "member_uncounted");
+        Assert.Contains(analysis.Incidents, incident => incident.Cause.Name == "member_uncounted");
         Assert.Equal(8, snapshot.RecentStatistics!.Blobnodes!.Disks);
 
         StatReading Read(int index, StatReading reading) =>
@@ -66,7 +69,7 @@ public sealed class UncountedMemberTests
         var analysis = new ClusterAnalysis(Poll(Poll(alone, 15, 6, 2, Read), 20, 6, 2, Read));
 
         Assert.Equal("c", Assert.Single(analysis.Diagnosis.FindHolding(ConditionKind.MemberUncounted)).Subject.Member);
-        Assert.Contains(analysis.Incidents, incident => incident.Cause == "member_uncounted");
+        Assert.Contains(analysis.Incidents, incident => incident.Cause.Name == "member_uncounted");
         Assert.Null(analysis.Snapshot.Members[2].Reading!.Blobnodes);
         Assert.Equal(8, analysis.Snapshot.RecentStatistics!.Blobnodes!.Disks);
 

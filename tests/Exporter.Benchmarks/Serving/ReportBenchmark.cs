@@ -31,7 +31,7 @@ internal static class ReportBenchmark
                 new(
                     one.Id,
                     one.Cluster,
-                    $"cause_{one.Id}",
+                    new($"cause_{one.Id}"),
                     "No client can write",
                     Impact.AllClients,
                     one.At,

@@ -25,7 +25,7 @@ public sealed class AdviceTests
         Assert.Equal(expected, GetSteps(analysis, "member_slow"));
         Assert.Equal(
             expected,
-            analysis.Incidents.SelectMany(incident => GetSteps(analysis, incident.Cause)).Distinct()
+            analysis.Incidents.SelectMany(incident => GetSteps(analysis, incident.Cause.Name)).Distinct()
         );
     }
 
@@ -37,7 +37,7 @@ public sealed class AdviceTests
     {
         var analysis = Play("3:00", steps);
 
-        Assert.Equal("cluster_silent", Assert.Single(analysis.Incidents).Cause);
+        Assert.Equal("cluster_silent", Assert.Single(analysis.Incidents).Cause.Name);
         Assert.Equal([expected], GetSteps(analysis, "cluster_silent"));
         Assert.Equal(PageKind.MonitoringBlind, Assert.Single(analysis.Paging.Open).Key.Kind);
     }
@@ -91,7 +91,7 @@ public sealed class AdviceTests
         Assert.Contains(
             "Check power and network in z0, z1. Start the blobnodes",
             Play("5:00", "0:40 idc z0 off; 0:40 idc z1 off")
-                .Incidents.Single(incident => incident.Cause == "idc_down")
+                .Incidents.Single(incident => incident.Cause.Name == "idc_down")
                 .Describe([]),
             StringComparison.Ordinal
         );
@@ -110,7 +110,7 @@ public sealed class AdviceTests
     {
         var worst = Play(at, "0:10 volume 6 broken; 0:30 vanish 3", "scan hosts=12").Incidents[0];
 
-        Assert.Equal((Impact.DataAtRisk, cause), (worst.Impact, worst.Cause));
+        Assert.Equal((Impact.DataAtRisk, cause), (worst.Impact, worst.Cause.Name));
     }
 
     [Fact]
@@ -199,7 +199,7 @@ public sealed class AdviceTests
     }
 
     private static Incident Find(ClusterAnalysis analysis, string cause) =>
-        Assert.Single(analysis.Incidents, incident => incident.Cause == cause);
+        Assert.Single(analysis.Incidents, incident => incident.Cause.Name == cause);
 
     private static string? FindCause(ClusterAnalysis analysis, string condition) =>
         analysis
@@ -208,7 +208,7 @@ public sealed class AdviceTests
                     candidate.Kind.Name == condition && candidate.State == ConditionState.Yes
                 )
             )
-            ?.Cause;
+            ?.Cause.Name;
 
     private static string[] GetSteps(ClusterAnalysis analysis, string cause) =>
         [
@@ -268,7 +268,7 @@ public sealed class AdviceTests
                 );
                 blamed.UnionWith(
                     analysis
-                        .Incidents.Select(incident => incident.Cause)
+                        .Incidents.Select(incident => incident.Cause.Name)
                         .Intersect(["hosts_down", "idc_down", "disks_silent"])
                 );
             }
@@ -311,7 +311,7 @@ public sealed class AdviceTests
                     causes.UnionWith(
                         analysis
                             .Diagnosis.FindHolding(ConditionKind.CanaryCannotWrite)
-                            .Select(_ => analysis.Incidents[0].Cause)
+                            .Select(_ => analysis.Incidents[0].Cause.Name)
                     )
             );
         }

@@ -46,6 +46,26 @@ public sealed partial class CatalogTests
     }
 
     [Fact]
+    public void TheManualListsEachHoldOfAPage()
+    {
+        const string Manual = "docs/architecture.md";
+        var rows =
+            from hold in PageHold.All
+            let time = DurationText.Format(hold.GetDelay(default, new()))
+            let effect = hold.Effect switch
+            {
+                HoldEffect.MinimumDelay => $"at least {time}",
+                HoldEffect.LongerDelay => $"{time} more",
+                _ => "opens no page",
+            }
+            select $"| {hold} | {effect} | {hold.When} |\n";
+        var text = AlertFiles.Text(Manual);
+        var table = Assert.Single(Regex.Matches(text, @"(?<=\| hold \| default delay \| when \|\n.*\n)(\|.*\n)+"));
+
+        GoldenFile.AssertMatches(Manual, text.Replace(table.Value, string.Concat(rows), StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void TheManualAndTheChartListEachTicket()
     {
         const string Manual = "docs/alerting-reference.md";

@@ -6,7 +6,7 @@ public sealed class IncidentTests
     /// <summary>Excludes exporter_cut_off, which needs several clusters and is covered by
     /// ClusterRegistryTests.</summary>
     public static TheoryData<string> CauseNames =>
-        [.. Causes.All.Select(cause => cause.Name).Except(["exporter_cut_off"]).SampleEvery(16)];
+        [.. Causes.All.Select(row => row.Cause.Name).Except(["exporter_cut_off"]).SampleEvery(16)];
 
     [Theory]
     [MemberData(nameof(CauseNames))]
@@ -42,7 +42,7 @@ public sealed class IncidentTests
             silent.UnionWith(blobnodes?.Counts.Where(idc => idc.Online == 0).Select(idc => idc.Idc) ?? []);
             blamed.UnionWith(
                 analysis
-                    .Incidents.Where(incident => incident.Cause == "idc_down")
+                    .Incidents.Where(incident => incident.Cause.Name == "idc_down")
                     .SelectMany(incident => incident.Subjects)
             );
         });
@@ -70,7 +70,7 @@ public sealed class IncidentTests
             watch: (_, analysis) =>
                 advised.UnionWith(
                     analysis
-                        .Incidents.Where(incident => incident.Cause == "member_cut_off")
+                        .Incidents.Where(incident => incident.Cause.Name == "member_cut_off")
                         .Select(incident => string.Join(' ', incident.Remediation.Select(step => step.Action)))
                 )
         );

@@ -52,7 +52,7 @@ public sealed class NewMemberTests
         Play(240, $"{Replace}; 100 failures 100", "access");
 
         Assert.Contains(_seen[240].Paging.Open, page =>
-            page is { Key.Kind: PageKind.AllClientsFail, Cause: "cause_unknown" }
+            page is { Key.Kind: PageKind.AllClientsFail, Cause.Name: "cause_unknown" }
         );
     }
 
@@ -71,11 +71,11 @@ public sealed class NewMemberTests
     {
         Play(600, "60 remove 3; 500 lose 3", "beside");
 
-        Assert.All(During(75, 495), analysis => Assert.Equal("member_removed", analysis.Incidents[0].Cause));
+        Assert.All(During(75, 495), analysis => Assert.Equal("member_removed", analysis.Incidents[0].Cause.Name));
         Assert.Equal(2, _seen[600].Snapshot.Members.Length);
     }
 
-    private static bool IsOfNewMember(Incident incident) => incident.Cause == "member_uncounted";
+    private static bool IsOfNewMember(Incident incident) => incident.Cause.Name == "member_uncounted";
 
     private IEnumerable<ClusterAnalysis> During(int from, int to) =>
         _seen.Where(moment => moment.Key >= from && moment.Key <= to).Select(moment => moment.Value);

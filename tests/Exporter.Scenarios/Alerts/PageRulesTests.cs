@@ -226,7 +226,7 @@ public sealed class PageRulesTests
         var causes = new HashSet<string>();
         IncidentRun.Play(
             IncidentTable.Create(["pause", "3:00", "", "1:00 kill 3; 2:00 hang 1; 2:09 resume 1", "step=1"]),
-            watch: (_, analysis) => causes.UnionWith(analysis.Incidents.Select(incident => incident.Cause))
+            watch: (_, analysis) => causes.UnionWith(analysis.Incidents.Select(incident => incident.Cause.Name))
         );
 
         Assert.Contains("member_down", causes);

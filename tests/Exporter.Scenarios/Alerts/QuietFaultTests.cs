@@ -36,7 +36,7 @@ public sealed class QuietFaultTests
     {
         var analysis = Play("3:00", steps);
 
-        var incident = analysis.Incidents.Single(found => found.Cause == "hosts_down");
+        var incident = analysis.Incidents.Single(found => found.Cause.Name == "hosts_down");
         Assert.EndsWith(
             "blobnode 10.1.0.2:8889 has the unregistered disk 100005",
             incident.Title,
@@ -48,7 +48,7 @@ public sealed class QuietFaultTests
             StringComparison.Ordinal
         );
         Assert.Null(analysis.Volumes.Risk.UnknownReason);
-        Assert.DoesNotContain(analysis.Incidents, found => found.Cause == "disk_lost");
+        Assert.DoesNotContain(analysis.Incidents, found => found.Cause.Name == "disk_lost");
     }
 
     [Theory]
@@ -61,7 +61,7 @@ public sealed class QuietFaultTests
             Assert.All(now.Services.Hosts.Unhealthy, host => Assert.Null(host.UnregisteredDisk))
         );
 
-        Assert.Equal(cause, analysis.Incidents.SingleOrDefault()?.Cause);
+        Assert.Equal(cause, analysis.Incidents.SingleOrDefault()?.Cause.Name);
     }
 
     [Theory]
@@ -136,7 +136,7 @@ public sealed class QuietFaultTests
     {
         var analysis = Play("6:30", steps, watch: now => Assert.Empty(now.Paging.Open));
 
-        Assert.Equal("connections_blocked", Assert.Single(analysis.Incidents).Cause);
+        Assert.Equal("connections_blocked", Assert.Single(analysis.Incidents).Cause.Name);
         Assert.NotEqual(ClientCan.Yes, analysis.Clients.Shown.Writes?.Answer);
         Assert.NotEqual(ClientCan.No, analysis.Clients.Shown.Writes?.Answer);
     }
@@ -155,7 +155,7 @@ public sealed class QuietFaultTests
     }
 
     private static ImmutableArray<RemediationStep> FindAdvice(ClusterAnalysis analysis) =>
-        analysis.Incidents.Single(incident => incident.Cause == "hosts_return").Remediation;
+        analysis.Incidents.Single(incident => incident.Cause.Name == "hosts_return").Remediation;
 
     private static string Describe(RemediationStep step) => $"{step.Action} {string.Join(' ', step.Targets)}";
 

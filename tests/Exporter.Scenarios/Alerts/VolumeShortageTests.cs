@@ -150,7 +150,7 @@ public sealed class VolumeShortageTests
         Assert.Equal(FindBegin(first), FindBegin(later));
 
         static DateTimeOffset FindBegin(ClusterAnalysis analysis) =>
-            analysis.Incidents.Single(incident => incident.Cause == "clients_hurt").Since;
+            analysis.Incidents.Single(incident => incident.Cause.Name == "clients_hurt").Since;
     }
 
     private static (ClusterAnalysis Last, HashSet<PageKind> Paged) Play(

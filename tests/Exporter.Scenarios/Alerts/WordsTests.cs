@@ -90,7 +90,7 @@ public sealed class WordsTests
         Play(420, $"0 firewall {firewall}; 0 traffic 10; 330 failures 50");
 
         var incident = _seen[420].Incidents[0];
-        Assert.Equal("cause_unknown", incident.Cause);
+        Assert.Equal("cause_unknown", incident.Cause.Name);
         Assert.StartsWith(advice, $"{incident.Remediation[0]}", StringComparison.Ordinal);
     }
 

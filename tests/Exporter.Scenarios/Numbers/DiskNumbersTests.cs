@@ -30,7 +30,7 @@ public sealed class DiskNumbersTests : SimulatedPolling
 
         Play("kill 2 3", 240);
 
-        Assert.Equal(["quorum_lost"], Analysis.Incidents.Select(incident => incident.Cause));
+        Assert.Equal(["quorum_lost"], Analysis.Incidents.Select(incident => incident.Cause.Name));
     }
 
     [Fact]

@@ -142,7 +142,7 @@ public sealed class LatencyTests
         using var run = new MeasuredRun(Slow).PlayUntil(300);
         var analysis = run.Exporter.Analysis;
 
-        Assert.Equal("hosts_slow", Assert.Single(analysis.Incidents).Cause);
+        Assert.Equal("hosts_slow", Assert.Single(analysis.Incidents).Cause.Name);
         Assert.Contains(("writes", "yes, but slow"), SummaryRows.List(analysis, []));
         Assert.Equal(ClientCan.Yes, analysis.Clients.Shown.Writes!.Answer);
         Assert.Empty(analysis.Paging.Open);

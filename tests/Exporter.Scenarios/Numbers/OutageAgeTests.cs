@@ -58,7 +58,7 @@ public sealed class OutageAgeTests
         IncidentRun.Play(IncidentTable.Create(["outage", length, "", steps]), watch: (_, analysis) =>
             shown.AddRange(
                 from incident in analysis.Incidents
-                where incident.Cause == cause
+                where incident.Cause.Name == cause
                 where analysis.Snapshot.WallClockAt - IncidentRun.StartTime >= IncidentRun.Time(checkedFrom)
                 select analysis.Snapshot.ToWallClock(incident.Since) - IncidentRun.StartTime
             )

@@ -81,7 +81,7 @@ public sealed class ReportTextTests : ReportedSite
                 outage with
                 {
                     Id = $"{i}",
-                    Cause = "member_down",
+                    Cause = new("member_down"),
                     Impact = Impact.LessRedundancy,
                     WriteFailures = [],
                 }

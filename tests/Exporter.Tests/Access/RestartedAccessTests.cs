@@ -19,7 +19,7 @@ public sealed class RestartedAccessTests
         polled.Run(300);
         SimulatorCommands.Execute(cluster, "service ACCESS off");
         polled.Run(305);
-        Assert.Equal("access_fails", Assert.Single(polled.Analysis.Incidents).Cause);
+        Assert.Equal("access_fails", Assert.Single(polled.Analysis.Incidents).Cause.Name);
 
         SimulatorCommands.Execute(cluster, "service ACCESS on");
         polled.Run(15);

@@ -59,7 +59,9 @@ public sealed class PeerDiscoveryTests : IAsyncDisposable
 
         _cluster.Kill(3);
         _cluster.Kill(beside == 1 ? 2ul : 1);
-        await RunUntilAsync(registry, analysis => analysis.Incidents.Any(incident => incident.Cause == "quorum_lost"));
+        await RunUntilAsync(registry, analysis =>
+            analysis.Incidents.Any(incident => incident.Cause.Name == "quorum_lost")
+        );
     }
 
     [Fact]
@@ -103,7 +105,9 @@ public sealed class PeerDiscoveryTests : IAsyncDisposable
 
         var again = await StartAsync(1, storage: folder.Path);
 
-        await RunUntilAsync(again, analysis => analysis.Incidents.Any(incident => incident.Cause == "quorum_lost"));
+        await RunUntilAsync(again, analysis =>
+            analysis.Incidents.Any(incident => incident.Cause.Name == "quorum_lost")
+        );
         Assert.Equal(3, again.Clusters.Single().Publication.Snapshot.Members.Length);
         await StopSidecarsAsync();
     }

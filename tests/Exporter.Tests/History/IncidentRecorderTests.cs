@@ -20,7 +20,7 @@ public sealed class IncidentRecorderTests : IDisposable
         _recorded.Run(300, "start 2");
 
         var incident = Assert.Single(_recorded.Incidents);
-        Assert.Equal(("member_hangs", false), (incident.Cause, incident.Ongoing));
+        Assert.Equal(("member_hangs", false), (incident.Cause.Name, incident.Ongoing));
         Assert.True(incident.Causes.Length > 1);
         Assert.Contains("MemberFault", incident.Alerts.Select(alert => alert.Name));
         GoldenFile.AssertMatches("tests/Exporter.Tests/Golden/timeline.md", IncidentMarkdown.Format(incident));
@@ -36,7 +36,7 @@ public sealed class IncidentRecorderTests : IDisposable
 
         Assert.Equal(
             [("disks_broken", true), ("quorum_lost", false)],
-            _recorded.Incidents.Select(incident => (incident.Cause, incident.Ongoing))
+            _recorded.Incidents.Select(incident => (incident.Cause.Name, incident.Ongoing))
         );
         Assert.InRange(_recorded.Incidents[1].Begin, lost - CanaryInterval, lost + CanaryInterval);
         Assert.Empty(_recorded.Incidents[0].WriteFailures);
@@ -54,7 +54,7 @@ public sealed class IncidentRecorderTests : IDisposable
 
         Assert.Equal(
             [("disks_broken", false), ("hosts_down", true)],
-            _recorded.Incidents.Select(incident => (incident.Cause, incident.Ongoing))
+            _recorded.Incidents.Select(incident => (incident.Cause.Name, incident.Ongoing))
         );
         Assert.InRange(_recorded.Incidents[0].End, repaired, repaired.AddMinutes(3));
     }
@@ -69,7 +69,7 @@ public sealed class IncidentRecorderTests : IDisposable
         var shown = _recorded.Polled.Registry.Statuses.Single();
         Assert.Equal(
             ("quorum_lost", "No client can write"),
-            (shown.Incidents[0].Cause, shown.Incidents[0].Title[..19])
+            (shown.Incidents[0].Cause.Name, shown.Incidents[0].Title[..19])
         );
         Assert.InRange(shown.Snapshot.ToWallClock(shown.Incidents[0].Since), lost, lost.AddSeconds(20));
     }
@@ -193,10 +193,10 @@ public sealed class IncidentRecorderTests : IDisposable
             _recorded.Run(300, "start 2; start 3");
         }
 
-        var outages = _recorded.Incidents.FindAll(incident => incident.Cause == "quorum_lost");
+        var outages = _recorded.Incidents.FindAll(incident => incident.Cause.Name == "quorum_lost");
         Assert.Equal(2, outages.Count);
         Assert.All(outages, outage => Assert.InRange((outage.End - outage.Begin).TotalMinutes, 1, 4));
-        Assert.Equal("disks_broken", Assert.Single(_recorded.Incidents, incident => incident.Ongoing).Cause);
+        Assert.Equal("disks_broken", Assert.Single(_recorded.Incidents, incident => incident.Ongoing).Cause.Name);
     }
 
     [Fact, Trait(Tier.Name, Tier.Sweeps)]
@@ -208,7 +208,7 @@ public sealed class IncidentRecorderTests : IDisposable
         recorded.Run(900);
 
         var incident = Assert.Single(recorded.Incidents);
-        Assert.Equal(("repair_stalled", true), (incident.Cause, incident.Ongoing));
+        Assert.Equal(("repair_stalled", true), (incident.Cause.Name, incident.Ongoing));
     }
 
     [Fact]
@@ -227,7 +227,7 @@ public sealed class IncidentRecorderTests : IDisposable
         _recorded.Run(120, "start 3");
 
         var (outage, rest) = (Find(linked), Find(ids.Single(id => id != linked)));
-        Assert.Equal((linked, "quorum_lost", "member_down"), (outage.Id, outage.Cause, rest.Cause));
+        Assert.Equal((linked, "quorum_lost", "member_down"), (outage.Id, outage.Cause.Name, rest.Cause.Name));
         Assert.Equal(ids.Order(), _recorded.Incidents.Select(incident => incident.Id).Order());
         Assert.All(
             from incident in _recorded.Incidents
@@ -285,7 +285,7 @@ public sealed class IncidentRecorderTests : IDisposable
         var broke = _recorded.Now;
         _recorded.Run(90, "disk 5 broken");
 
-        var disk = Assert.Single(_recorded.Incidents, incident => incident.Cause == "disks_broken");
+        var disk = Assert.Single(_recorded.Incidents, incident => incident.Cause.Name == "disks_broken");
         Assert.Empty(disk.WriteFailures);
         Assert.InRange(disk.Begin, broke, _recorded.Now);
     }

@@ -35,7 +35,7 @@ public sealed class DiskFaultTests : SimulatedPolling
         Polled.Run(3 * 60);
 
         Assert.Equal(ConditionState.No, Analysis.Diagnosis.GetState(ConditionKind.DiskBroken.No));
-        Assert.Equal("disks_broken", Assert.Single(Analysis.Incidents).Cause);
+        Assert.Equal("disks_broken", Assert.Single(Analysis.Incidents).Cause.Name);
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class DiskFaultTests : SimulatedPolling
         Polled.Run(300);
 
         Assert.True(Analysis.Diagnosis.Holds(ConditionKind.NoAllocatableVolumes));
-        Assert.Equal("disk_hung", Assert.Single(Analysis.Incidents).Cause);
+        Assert.Equal("disk_hung", Assert.Single(Analysis.Incidents).Cause.Name);
     }
 
     [Fact]

@@ -99,7 +99,7 @@ public sealed class DiskVerdictTests : SimulatedPolling
         Play($"traffic 10; io 5 {fault}", seconds: 240);
 
         Play($"process 2 {obstacle}", seconds: 300);
-        Assert.Equal(cause, Assert.Single(Analysis.Incidents).Cause);
+        Assert.Equal(cause, Assert.Single(Analysis.Incidents).Cause.Name);
 
         Play("io 5 none; process 2 none", seconds: 240);
         Assert.Empty(Analysis.Incidents);

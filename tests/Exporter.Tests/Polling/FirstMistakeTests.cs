@@ -83,7 +83,7 @@ public sealed class FirstMistakeTests : SimulatedPolling
             return new(
                 IncidentId.Create(cluster, "quorum_lost", begin),
                 cluster,
-                "",
+                new(""),
                 "",
                 default,
                 begin,

@@ -21,13 +21,13 @@ public sealed class HungKafkaTests : SimulatedPolling
     [InlineData("process PROXY hung z0")]
     public void ADeadOrHungProxyIsStillTheCause(string fault)
     {
-        Assert.Equal("proxies_down", AwaitPage(fault).Page.Cause);
+        Assert.Equal("proxies_down", AwaitPage(fault).Page.Cause?.Name);
 
         Play("service PROXY on z0; process PROXY none z0", seconds: 0);
         for (var second = 0; second < 150; second++)
         {
             Polled.Run(1);
-            Assert.DoesNotContain(Analysis.Incidents, incident => incident.Cause == "kafka_away");
+            Assert.DoesNotContain(Analysis.Incidents, incident => incident.Cause.Name == "kafka_away");
         }
     }
 

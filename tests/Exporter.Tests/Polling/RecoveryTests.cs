@@ -14,7 +14,7 @@ public sealed class RecoveryTests : SimulatedPolling
 
         Play("start 1 2", 200);
 
-        Assert.Equal(cause, Analysis.Incidents.First(incident => incident.FailsClients).Cause);
+        Assert.Equal(cause, Analysis.Incidents.First(incident => incident.FailsClients).Cause.Name);
         Assert.Equal([page], Analysis.Paging.Open.Select(open => $"{open.Key.Kind}").Distinct());
     }
 
@@ -26,7 +26,7 @@ public sealed class RecoveryTests : SimulatedPolling
 
         Play("kill 2 3", 90);
 
-        var idc = Analysis.Incidents.Single(incident => incident.Cause == "idc_down");
+        var idc = Analysis.Incidents.Single(incident => incident.Cause.Name == "idc_down");
         Assert.Equal(
             [RemediationAction.RestoreIdc, RemediationAction.Wait, RemediationAction.StartBlobnodes],
             idc.Remediation.Take(3).Select(step => step.Action)

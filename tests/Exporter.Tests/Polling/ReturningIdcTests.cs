@@ -11,10 +11,10 @@ public sealed class ReturningIdcTests : SimulatedPolling
         edits.Add(new(null, "/stat", SetNoneAllocatable));
 
         Play("host z1 on", seconds: 90);
-        Assert.Equal("hosts_return", Assert.Single(Analysis.Incidents).Cause);
+        Assert.Equal("hosts_return", Assert.Single(Analysis.Incidents).Cause.Name);
 
         Polled.Run(120);
-        Assert.Equal("no_allocatable_volumes", Assert.Single(Analysis.Incidents).Cause);
+        Assert.Equal("no_allocatable_volumes", Assert.Single(Analysis.Incidents).Cause.Name);
 
         static void SetNoneAllocatable(JsonNode stat) => (stat as JsonObject)?["volume_stat"]?["can_alloc_volume"] = 0;
     }

@@ -29,7 +29,7 @@ public sealed class StalledWorkTests : SimulatedPolling
             seconds: 180
         );
 
-        var incident = Assert.Single(Analysis.Incidents, incident => incident.Cause == "repair_stalled");
+        var incident = Assert.Single(Analysis.Incidents, incident => incident.Cause.Name == "repair_stalled");
         Assert.Equal(
             ("Degraded: the drop of disk 5 is stalled", action),
             (incident.Title, Assert.Single(incident.Remediation).Action)

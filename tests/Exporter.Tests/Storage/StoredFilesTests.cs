@@ -84,7 +84,7 @@ public sealed class StoredFilesTests
         Assert.Empty(Directory.GetFiles(folder.Path, "*.unread*"));
         var changes = File.Exists(ReleasedTests.GetPath($"{version}/changes.json")) ? "changes " : "";
         Assert.Equal($"alerts {changes}faults history members processes", restored.Files);
-        Assert.Equal(["disk_hung", "disks_broken"], restored.Incidents.Select(incident => incident.Cause).Order());
+        Assert.Equal(["disk_hung", "disks_broken"], restored.Incidents.Select(incident => incident.Cause.Name).Order());
     }
 
     [Theory]

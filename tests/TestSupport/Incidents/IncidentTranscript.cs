@@ -15,7 +15,7 @@ internal sealed class IncidentTranscript
 
     public void Add(TimeSpan at, ClusterAnalysis analysis)
     {
-        Causes.UnionWith(analysis.Incidents.Select(incident => incident.Cause));
+        Causes.UnionWith(analysis.Incidents.Select(incident => incident.Cause.Name));
         Titles.UnionWith(analysis.Incidents.Select(incident => incident.Title));
         Conditions.UnionWith(
             from condition in analysis.Diagnosis.Holding

@@ -93,7 +93,7 @@ public sealed record ClientAnalysis(
     public bool MayBeReplacingPods =>
         Snapshot.Access.AreFromDns
         && Requests is { IsAnyDead: true, Writes.Fails: false, Reads.Fails: false }
-        && !Raft.Memory.HasOutagePaged;
+        && !Raft.Memory.FromPages.HasOutagePaged;
 
     /// <summary>Whether clients must be failing, by the members or by dead processes, and no write disproves it. A
     /// canary names its cluster, so it cannot disprove that a member rejects clients.</summary>

@@ -154,10 +154,10 @@ internal static class ClientConditions
             );
     }
 
-    /// <summary>These conditions wait for the delay of the page about requests, so that a burst of errors is
-    /// none.</summary>
+    /// <summary>Ignore short bursts: report only after requests have failed for the paging delay.</summary>
     private static bool KeepsFailing(ClientAnalysis analysis, ClientAnswer? answer) =>
-        answer is { Failing.IsEmpty: false } && analysis.Raft.Memory.HaveRequestsKeptFailing;
+        answer is { Failing.IsEmpty: false }
+        && analysis.Raft.Memory is { IsOneOffCheck: true } or { FromPages.HaveRequestsKeptFailing: true };
 
     private static IEnumerable<Condition> FindRejectionsBy(
         ClientAnalysis analysis,

@@ -1,68 +1,71 @@
-using Clustermgr.Analysis.Clients;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Clustermgr.Analysis.Conditions;
-using Clustermgr.Configuration;
-using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Incidents;
 
-/// <param name="Name">The name used in metrics and the API.</param>
-internal sealed record Cause(
-    string Name,
-    Func<ConditionAnalysis, IEnumerable<Fault>> Find,
-    ImmutableArray<ConditionKind> Explains
-)
+/// <summary>The cause of an incident: one of <see cref="Causes"/>, or the condition that no cause explains. Stored
+/// state can also have a cause that this version does not know.</summary>
+/// <param name="Name">The name used in metrics, the API and stored state, such as member_hangs.</param>
+[JsonConverter(typeof(CauseConverter))]
+public sealed record Cause(string Name)
 {
-    /// <summary>The impact to report as long as no client requests fail.</summary>
-    public required Impact Impact { get; init; }
+    // The causes that code refers to. The others stand only in their rows.
+    public static readonly Cause Unknown = new("cause_unknown"),
+        ClientsHurt = new("clients_hurt"),
+        NoVolumes = new("no_volumes"),
+        HostsReturn = new("hosts_return"),
+        AccessFails = new("access_fails"),
+        MembersMisconfigured = new("members_misconfigured");
 
-    public Message ImpactText
-    {
-        get =>
-            field
-            ?? Impact switch
-            {
-                Impact.SomeClients => Messages.SomeClientsAffected,
-                Impact.ClientsSoon => Messages.WritesAtRisk,
-                Impact.LessRedundancy => Messages.Degraded,
-                _ => Messages.NoImpactYet,
-            };
-        init;
-    }
+    /// <summary>A cause is in the first area of which it explains a condition.</summary>
+    private static readonly ConditionKind[][] Areas =
+    [
+        [ConditionKind.MemberDown, ConditionKind.ClusterBlind],
+        [
+            ConditionKind.BlobnodeDown,
+            ConditionKind.ServiceOffline,
+            ConditionKind.ConnectionsBlocked,
+            ConditionKind.SlowProcess,
+        ],
+        [
+            ConditionKind.DiskBroken,
+            ConditionKind.DiskHung,
+            ConditionKind.DiskSlow,
+            ConditionKind.DiskCorrupt,
+            ConditionKind.DropStalled,
+            ConditionKind.ShardRequestsFail,
+        ],
+    ];
 
-    public ImmutableArray<WriteObstacle> Obstacles { get; init; } = [];
+    /// <summary>Whether the cause says only that clients fail or recover, which any fault can lead to.</summary>
+    public bool IsSymptom => this == Unknown || this == NoVolumes || this == ClientsHurt || this == HostsReturn;
 
-    /// <summary>An action that would make the incident worse, phrased to follow "Do not"; null if none.</summary>
-    public Message? Never { get; init; }
+    public bool CanFailClients => IsSymptom || Rows.Any(row => !row.Obstacles.IsEmpty);
 
-    public required Message FixedWhen { get; init; }
+    public bool IsAboutDisks => Area == ConditionKind.DiskBroken.Name;
 
-    /// <summary>The page that the cause's symptoms take; null if they page as if they had no cause.</summary>
-    public PageKind? Page { get; init; }
+    public bool IsAboutProcesses => Area == ConditionKind.BlobnodeDown.Name;
 
-    /// <summary>Whether a single proxy, access service or member fails clients, while the cluster works.</summary>
-    public bool IsLocal { get; init; }
+    /// <summary>Equal for causes that can be diagnoses of one fault, such as a member that is hung and later
+    /// dead.</summary>
+    public string Area => Array.Find(Areas, area => area.Any(Explains))?[0].Name ?? Name;
 
-    /// <summary>Whether a blobnode, proxy, scheduler or access service may fail to start.</summary>
-    public bool MayLackQuorum { get; init; }
+    /// <summary>The position of the cause's first row. A cause without a row comes last.</summary>
+    internal uint Rank => (uint)Causes.All.IndexOf(Rows.FirstOrDefault()!);
 
-    public bool IsRecovery { get; init; }
+    internal IEnumerable<CauseRow> Rows => Causes.RowsByCause[this];
 
-    /// <summary>Whether direct probes detect this cause, independently of the clustermgr members.</summary>
-    public bool IsProbed { get; init; }
+    public bool Explains(ConditionKind kind) => Rows.Any(row => row.Explains.Contains(kind));
 
-    /// <summary>Whether incidents of this cause report the risk of data loss, as host and disk failures do.</summary>
-    public bool StatesRisk =>
-        Explains.Contains(ConditionKind.VolumeOneLossLeft) && !Explains.Contains(ConditionKind.ClusterBlind);
+    public override string ToString() => Name;
+}
 
-    public bool CanFailReads => Explains.Contains(ConditionKind.ReadRequestsFail);
+public sealed class CauseConverter : JsonConverter<Cause>
+{
+    public override Cause Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        new(reader.GetString()!);
 
-    public bool IsExplained(Fault fault, Condition condition) =>
-        Explains.Contains(condition.Kind)
-        && (
-            condition.Subject.Member.Length == 0
-            || fault.Members.IsEmpty
-            || fault.Members.Contains(condition.Subject.Member)
-        )
-        && (condition.Subject.Idc.Length == 0 || fault.Idcs.IsEmpty || fault.Idcs.Contains(condition.Subject.Idc))
-        && fault.CanCause(condition);
+    public override void Write(Utf8JsonWriter writer, Cause value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.Name);
 }

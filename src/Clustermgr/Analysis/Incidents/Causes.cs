@@ -51,10 +51,10 @@ internal static class Causes
 
     private static readonly ImmutableArray<WriteObstacle> Unexplained = [WriteObstacle.Canary, WriteObstacle.Requests];
 
-    public static readonly ImmutableArray<Cause> All =
+    public static readonly ImmutableArray<CauseRow> All =
     [
         new(
-            "exporter_cut_off",
+            new("exporter_cut_off"),
             MemberCauses.FindPartitionedExporter,
             [ClusterBlind, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
         )
@@ -64,14 +64,14 @@ internal static class Causes
             ImpactText = Messages.TheExporterIsBlind,
             FixedWhen = Messages.FixedClustersAnswer,
         },
-        new(SetupCauses.Name, SetupCauses.Find, [ClusterBlind, LeaderNotListed, VoterMismatch, MemberDown])
+        new(Cause.MembersMisconfigured, SetupCauses.Find, [ClusterBlind, LeaderNotListed, VoterMismatch, MemberDown])
         {
             Page = PageKind.MonitoringBlind,
             Impact = Impact.None,
             ImpactText = Messages.CheckTheSetup,
             FixedWhen = Messages.FixedMembersAnswer,
         },
-        new("cluster_silent", MemberCauses.FindRejectedSecret, [ClusterBlind, NoLeader, MemberAuthRefused])
+        new(new("cluster_silent"), MemberCauses.FindRejectedSecret, [ClusterBlind, NoLeader, MemberAuthRefused])
         {
             Page = PageKind.MonitoringBlind,
             Impact = Impact.None,
@@ -79,7 +79,7 @@ internal static class Causes
             FixedWhen = Messages.FixedMembersAnswer,
         },
         new(
-            "cluster_silent",
+            new("cluster_silent"),
             MemberCauses.FindUnresponsiveCluster,
             [ClusterBlind, MemberAuthRefused, QuorumLost, .. OfClients, .. OfRaft, .. OfHosts, ServiceOffline]
         )
@@ -92,13 +92,13 @@ internal static class Causes
             MayLackQuorum = true,
             FixedWhen = Messages.FixedMembersAnswer,
         },
-        new("member_slow", MemberCauses.FindSlow, [SlowProcess, NoLeader, MemberDown])
+        new(new("member_slow"), MemberCauses.FindSlow, [SlowProcess, NoLeader, MemberDown])
         {
             Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedFast,
         },
-        new("member_slow", MemberCauses.FindStuck, [NoLeader, MemberDown, .. OfClients, .. OfStatistics])
+        new(new("member_slow"), MemberCauses.FindStuck, [NoLeader, MemberDown, .. OfClients, .. OfStatistics])
         {
             Page = PageKind.MemberFault,
             Impact = Impact.ClientsSoon,
@@ -106,7 +106,7 @@ internal static class Causes
             Never = Messages.NeverTouchHealthyBlobnodes,
             FixedWhen = Messages.FixedFast,
         },
-        new("election", MemberCauses.FindElection, OfRaft)
+        new(new("election"), MemberCauses.FindElection, OfRaft)
         {
             Page = PageKind.QuorumDown,
             Impact = Impact.None,
@@ -115,7 +115,7 @@ internal static class Causes
             FixedWhen = Messages.FixedLeaderElected,
         },
         new(
-            "quorum_lost",
+            new("quorum_lost"),
             MemberCauses.FindLostQuorum,
             [
                 QuorumLost,
@@ -138,7 +138,7 @@ internal static class Causes
             FixedWhen = Messages.FixedQuorum,
         },
         new(
-            "member_hangs",
+            new("member_hangs"),
             MemberCauses.FindHung,
             [MemberHangs, HeartbeatsWait, .. OfClients, .. OfRaft, .. OfStatistics]
         )
@@ -150,7 +150,7 @@ internal static class Causes
             FixedWhen = Messages.FixedWritesAndQuorum,
         },
         new(
-            "member_vanished",
+            new("member_vanished"),
             analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: true),
             [HeartbeatsWait, .. OfClients, .. OfRaft, .. OfStatistics]
         )
@@ -161,7 +161,7 @@ internal static class Causes
             Never = Messages.NeverTouchWaitingBlobnodes,
             FixedWhen = Messages.FixedWritesAndQuorum,
         },
-        new("member_cut_off", MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfStatistics])
+        new(new("member_cut_off"), MemberCauses.FindPartitioned, [.. OfClients, .. OfRaft, .. OfStatistics])
         {
             Page = PageKind.MemberFault,
             IsLocal = true,
@@ -170,7 +170,7 @@ internal static class Causes
             Never = Messages.NeverRestartMemberOrBlobnode,
             FixedWhen = Messages.FixedWritesAndQuorum,
         },
-        new("member_removed", MemberCauses.FindRemoved, [VoterMismatch, .. OfClients, .. OfRaft])
+        new(new("member_removed"), MemberCauses.FindRemoved, [VoterMismatch, .. OfClients, .. OfRaft])
         {
             Page = PageKind.MemberFault,
             IsLocal = true,
@@ -178,7 +178,7 @@ internal static class Causes
             Obstacles = [WriteObstacle.Removed, .. Unexplained],
             FixedWhen = Messages.FixedMemberStopped,
         },
-        new("member_read_only", MemberCauses.FindReadOnly, [ReadOnlyMember, .. OfClients])
+        new(new("member_read_only"), MemberCauses.FindReadOnly, [ReadOnlyMember, .. OfClients])
         {
             Page = PageKind.MemberFault,
             IsLocal = true,
@@ -186,26 +186,26 @@ internal static class Causes
             Obstacles = [WriteObstacle.ReadOnly],
             FixedWhen = Messages.FixedNoneReadOnly,
         },
-        new("member_uncounted", MemberCauses.FindUncounted, [MemberUncounted, .. OfClients])
+        new(new("member_uncounted"), MemberCauses.FindUncounted, [MemberUncounted, .. OfClients])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.Uncounted],
             FixedWhen = Messages.FixedMemberCounted,
         },
-        new("hosts_return", HostCauses.FindReturningHosts, [.. OfClients, .. OfStatistics])
+        new(Cause.HostsReturn, HostCauses.FindReturningHosts, [.. OfClients, .. OfStatistics])
         {
             Impact = Impact.LessRedundancy,
             Obstacles = [WriteObstacle.Returning, WriteObstacle.Hosts, WriteObstacle.Volumes],
             IsRecovery = true,
             FixedWhen = Messages.FixedWrites,
         },
-        new(NoBlobnodeAnswers.Name, HostCauses.FindSilentBlobnodes, [NoBlobnodeAnswers])
+        new(new(NoBlobnodeAnswers.Name), HostCauses.FindSilentBlobnodes, [NoBlobnodeAnswers])
         {
             Impact = Impact.ClientsSoon,
             FixedWhen = Messages.FixedHeartbeats,
         },
         new(
-            "idc_down",
+            new("idc_down"),
             HostCauses.FindDeadIdcs,
             [ProxiesDown, SchedulerLeaderDown, .. OfClients, .. OfHosts, ServiceOffline]
         )
@@ -225,7 +225,7 @@ internal static class Causes
             IsProbed = true,
         },
         new(
-            "proxies_down",
+            new("proxies_down"),
             HostCauses.FindIdcsWithoutProxy,
             [ProxiesDown, ServiceOffline, ConnectionsBlocked, .. OfClients]
         )
@@ -237,20 +237,20 @@ internal static class Causes
             FixedWhen = Messages.FixedProxyAnswers,
             IsProbed = true,
         },
-        new("kafka_away", StorageCauses.FindHungKafka, [DeletionsFail, .. OfClients])
+        new(new("kafka_away"), StorageCauses.FindHungKafka, [DeletionsFail, .. OfClients])
         {
             Impact = Impact.SomeClients,
             Obstacles = Unexplained,
             Never = Messages.NeverRestartWithoutKafka,
             FixedWhen = Messages.FixedWritesAndReads,
         },
-        new("kafka_away", StorageCauses.FindKafkaAway, [DeletionsFail])
+        new(new("kafka_away"), StorageCauses.FindKafkaAway, [DeletionsFail])
         {
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverRestartWithoutKafka,
             FixedWhen = Messages.FixedDeletions,
         },
-        new("access_fails", StorageCauses.FindUnresponsiveAccess, [AccessUnresponsive, .. OfClients])
+        new(Cause.AccessFails, StorageCauses.FindUnresponsiveAccess, [AccessUnresponsive, .. OfClients])
         {
             Page = PageKind.SomeClientsFail,
             IsLocal = true,
@@ -259,14 +259,14 @@ internal static class Causes
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedWritesAndReads,
         },
-        new("connections_blocked", HostCauses.FindBlockedHosts, [ConnectionsBlocked, .. OfClients])
+        new(new("connections_blocked"), HostCauses.FindBlockedHosts, [ConnectionsBlocked, .. OfClients])
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedWritesAndReads,
         },
-        new("hosts_down", HostCauses.FindFailedBlobnodes, [.. OfClients, .. OfHosts])
+        new(new("hosts_down"), HostCauses.FindFailedBlobnodes, [.. OfClients, .. OfHosts])
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
@@ -275,7 +275,7 @@ internal static class Causes
             FixedWhen = Messages.FixedHeartbeats,
             IsProbed = true,
         },
-        new("disk_lost", HostCauses.FindLostDisks, [.. OfClients, .. OfHosts])
+        new(new("disk_lost"), HostCauses.FindLostDisks, [.. OfClients, .. OfHosts])
         {
             Page = PageKind.HostsDown,
             Impact = Impact.LessRedundancy,
@@ -284,7 +284,7 @@ internal static class Causes
             FixedWhen = Messages.FixedDiskLoaded,
         },
         new(
-            "disk_hung",
+            new("disk_hung"),
             DiskCauses.FindHung,
             [DiskHung, DiskSuspect, NoAllocatableVolumes, VolumeAtRisk, VolumeOneLossLeft, .. OfClients]
         )
@@ -297,7 +297,7 @@ internal static class Causes
             IsProbed = true,
         },
         new(
-            "shards_fail",
+            new("shards_fail"),
             analysis => DiskCauses.FindFailingShards(analysis.Storage.FailingShards),
             [ShardRequestsFail, .. OfClients]
         )
@@ -309,7 +309,7 @@ internal static class Causes
             FixedWhen = Messages.FixedShards,
         },
         new(
-            "too_few_disks",
+            new("too_few_disks"),
             RepairCauses.FindTooFewDisks,
             [NoSpareDisk, NoAllocatableVolumes, RepairStalled, RepairReserveLow, .. OfWrites, .. OfRepair]
         )
@@ -321,7 +321,7 @@ internal static class Causes
             FixedWhen = Messages.FixedWrites,
         },
         new(
-            "disks_full",
+            new("disks_full"),
             StorageCauses.FindFullDisks,
             [
                 NoAllocatableVolumes,
@@ -352,7 +352,7 @@ internal static class Causes
             FixedWhen = Messages.FixedWrites,
         },
         new(
-            "hosts_slow",
+            new("hosts_slow"),
             analysis => HostCauses.FindSlowHosts(analysis, serveClients: true),
             [SlowProcess, ClientsSlow, .. OfClients]
         )
@@ -363,7 +363,7 @@ internal static class Causes
             FixedWhen = Messages.FixedFast,
         },
         new(
-            "disk_slow",
+            new("disk_slow"),
             analysis => DiskCauses.FindSlow(analysis, slowsClients: true),
             [DiskSlow, ClientsSlow, .. OfClients]
         )
@@ -373,33 +373,33 @@ internal static class Causes
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedDiskDropped,
         },
-        new("hosts_return", StorageCauses.FindReturningVolumes, [NoAllocatableVolumes, .. OfWrites])
+        new(Cause.HostsReturn, StorageCauses.FindReturningVolumes, [NoAllocatableVolumes, .. OfWrites])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.NoVolume, WriteObstacle.CodeModes, .. Unexplained],
             IsRecovery = true,
             FixedWhen = Messages.FixedVolumes,
         },
-        new("no_volumes", StorageCauses.FindNoVolumes, [NoAllocatableVolumes, .. OfWrites])
+        new(Cause.NoVolumes, StorageCauses.FindNoVolumes, [NoAllocatableVolumes, .. OfWrites])
         {
             Impact = Impact.SomeClients,
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedWrites,
         },
-        new(NoAllocatableVolumes.Name, StorageCauses.FindVolumesRunningOut, [NoAllocatableVolumes, .. OfWrites])
+        new(new(NoAllocatableVolumes.Name), StorageCauses.FindVolumesRunningOut, [NoAllocatableVolumes, .. OfWrites])
         {
             Impact = Impact.ClientsSoon,
             Obstacles = [WriteObstacle.NoVolume, WriteObstacle.CodeModes],
             FixedWhen = Messages.FixedVolumes,
         },
-        new("cause_unknown", StorageCauses.FindUnexplained, OfClients)
+        new(Cause.Unknown, StorageCauses.FindUnexplained, OfClients)
         {
             Impact = Impact.SomeClients,
             Obstacles = Unexplained,
             FixedWhen = Messages.FixedWritesAndReads,
         },
         new(
-            "repair_off",
+            new("repair_off"),
             RepairCauses.FindSwitchedOff,
             [RepairOffWithBrokenDisks, RepairStalled, TaskSwitchUnexpected, .. OfRepair]
         )
@@ -409,7 +409,7 @@ internal static class Causes
             FixedWhen = Messages.FixedDisksRepaired,
         },
         new(
-            "repair_without_target",
+            new("repair_without_target"),
             RepairCauses.FindWithoutTarget,
             [RepairHasNoTarget, RepairLacksHost, RepairStalled, .. OfRepair]
         )
@@ -419,7 +419,7 @@ internal static class Causes
             FixedWhen = Messages.FixedRepairMoves,
         },
         new(
-            "scheduler_down",
+            new("scheduler_down"),
             RepairCauses.FindDeadScheduler,
             [SchedulerLeaderDown, ServiceOffline, RepairStalled, DropStalled, .. OfRepair]
         )
@@ -427,61 +427,61 @@ internal static class Causes
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedSchedulerAnswers,
         },
-        new("drop_without_target", RepairCauses.FindDropsWithoutTarget, [DropStalled])
+        new(new("drop_without_target"), RepairCauses.FindDropsWithoutTarget, [DropStalled])
         {
             Impact = Impact.ClientsSoon,
             ImpactText = Messages.VolumesMayGetLocked,
             FixedWhen = Messages.FixedDropMoves,
         },
-        new("drop_waiting", RepairCauses.FindWaitingDrops, [DropStalled])
+        new(new("drop_waiting"), RepairCauses.FindWaitingDrops, [DropStalled])
         {
             Impact = Impact.None,
             ImpactText = Messages.NoClientImpact,
             Never = Messages.NeverPullBeforeEmpty,
             FixedWhen = Messages.FixedUnitsMove,
         },
-        new("repair_stalled", RepairCauses.FindStalled, [RepairStalled, DropStalled, .. OfRepair])
+        new(new("repair_stalled"), RepairCauses.FindStalled, [RepairStalled, DropStalled, .. OfRepair])
         {
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBrokenDisk,
             FixedWhen = Messages.FixedUnitsMove,
         },
-        new("disks_broken", DiskCauses.FindFailed, [DiskHung, .. OfRepair])
+        new(new("disks_broken"), DiskCauses.FindFailed, [DiskHung, .. OfRepair])
         {
             Page = PageKind.DiskBroken,
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBeforeRepaired,
             FixedWhen = Messages.FixedDisksRepaired,
         },
-        new("disk_corrupt", DiskCauses.FindCorrupt, [DiskCorrupt, VolumeAtRisk, VolumeOneLossLeft])
+        new(new("disk_corrupt"), DiskCauses.FindCorrupt, [DiskCorrupt, VolumeAtRisk, VolumeOneLossLeft])
         {
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverPullBeforeEmpty,
             FixedWhen = Messages.FixedDiskDropped,
         },
-        new("disk_slow", analysis => DiskCauses.FindSlow(analysis, slowsClients: false), [DiskSlow])
+        new(new("disk_slow"), analysis => DiskCauses.FindSlow(analysis, slowsClients: false), [DiskSlow])
         {
             Impact = Impact.None,
             FixedWhen = Messages.FixedDiskDropped,
         },
-        new("hosts_slow", analysis => HostCauses.FindSlowHosts(analysis, serveClients: false), [SlowProcess])
+        new(new("hosts_slow"), analysis => HostCauses.FindSlowHosts(analysis, serveClients: false), [SlowProcess])
         {
             Impact = Impact.None,
             FixedWhen = Messages.FixedFast,
         },
-        new("service_down", HostCauses.FindOfflineServices, [ServiceOffline])
+        new(new("service_down"), HostCauses.FindOfflineServices, [ServiceOffline])
         {
             Impact = Impact.LessRedundancy,
             FixedWhen = Messages.FixedLive,
         },
-        new("member_vanished", analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: false), OfRaft)
+        new(new("member_vanished"), analysis => MemberCauses.FindUnreachable(analysis, blocksHeartbeats: false), OfRaft)
         {
             Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
             Never = Messages.NeverRestartAnotherMember,
             FixedWhen = Messages.FixedMemberFollows,
         },
-        new("member_down", MemberCauses.FindDown, OfRaft)
+        new(new("member_down"), MemberCauses.FindDown, OfRaft)
         {
             Page = PageKind.MemberFault,
             Impact = Impact.LessRedundancy,
@@ -490,6 +490,5 @@ internal static class Causes
         },
     ];
 
-    /// <summary>The position of a cause in <see cref="All"/>. Any other name comes last.</summary>
-    public static uint GetRank(string cause) => (uint)All.Select(row => row.Name).ToList().IndexOf(cause);
+    public static readonly ILookup<Cause, CauseRow> RowsByCause = All.ToLookup(row => row.Cause);
 }

@@ -9,7 +9,7 @@ internal static class CrashLoopAdvice
 {
     /// <param name="failsClients">If true, the second outage is enough: its page may be the only notification.
     /// Members are the exception, because each loss of the quorum pages.</param>
-    public static Fault Apply(ConditionAnalysis analysis, Cause cause, Fault fault, bool failsClients)
+    public static Fault Apply(ConditionAnalysis analysis, CauseRow cause, Fault fault, bool failsClients)
     {
         // A hung member must still be stopped, and then started.
         var stopped = fault

@@ -24,10 +24,10 @@ internal sealed record Fault(Message What, params ImmutableArray<RemediationStep
     /// <summary>Ever shorter forms of <see cref="What"/>, for a title that would be too long.</summary>
     public ImmutableArray<Message> Shorter { get; init; } = [];
 
-    /// <summary>Replaces <see cref="Cause.Never"/>; null to keep it.</summary>
+    /// <summary>Replaces <see cref="CauseRow.Never"/>; null to keep it.</summary>
     public Message? Never { get; init; }
 
-    /// <summary>Replaces <see cref="Cause.FixedWhen"/>; null to keep it.</summary>
+    /// <summary>Replaces <see cref="CauseRow.FixedWhen"/>; null to keep it.</summary>
     public Message? FixedWhen { get; init; }
 
     public bool IsOver { get; init; }

@@ -7,7 +7,6 @@ using Clustermgr.Formatting;
 namespace Clustermgr.Analysis.Incidents;
 
 /// <summary>A root cause with its impact and remediation, as shown in pages, commands and alerts.</summary>
-/// <param name="Cause">The name used in metrics and the API, such as member_hangs.</param>
 /// <param name="Subjects">The affected members, IDCs or disks; empty for the whole cluster.</param>
 /// <param name="Headline">Impact and cause, such as "No client can write: cm-1 is hung".</param>
 /// <param name="Never">An action to avoid, phrased to follow "Do not"; null if none.</param>
@@ -15,7 +14,7 @@ namespace Clustermgr.Analysis.Incidents;
 /// <param name="Since">When the outage began, or else when the incident was first seen.</param>
 [JsonConverter(typeof(NeverSerialized))]
 public sealed record Incident(
-    string Cause,
+    Cause Cause,
     ImmutableArray<string> Subjects,
     Impact Impact,
     Message Headline,
@@ -67,9 +66,9 @@ public sealed record Incident(
     /// <summary>What has the fault: processes, IDs of disks, members or IDCs, or else the cause.</summary>
     public IEnumerable<string> Culprits =>
         !Hosts.IsEmpty ? Hosts.Select(host => host.Url)
-        : FaultAreas.IsAboutDisks(Cause)
+        : Cause.IsAboutDisks
             ? Remediation.SelectMany(step => step.Targets).Where(target => target.All(char.IsAsciiDigit))
-        : Subjects.DefaultIfEmpty(Cause);
+        : Subjects.DefaultIfEmpty(Cause.Name);
 
     internal ImmutableArray<HostState> Hosts { get; init; } = [];
 

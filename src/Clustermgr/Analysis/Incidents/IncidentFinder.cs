@@ -140,20 +140,14 @@ public static class IncidentFinder
     /// <summary>The incident of clients that fail while no cause is blamed, as just after a member has recovered.
     /// </summary>
     public static Incident CreateUnexplained(ConditionAnalysis analysis) =>
-        Create(
-            analysis,
-            Causes.All.First(cause => cause.Name == "cause_unknown"),
-            new(Messages.NoCauseFound),
-            [],
-            analysis.Clients.Latest
-        );
+        Create(analysis, Cause.Unknown.Rows.Single(), new(Messages.NoCauseFound), [], analysis.Clients.Latest);
 
-    private static bool Explains(Cause cause, ClientAnswer? answer) =>
+    private static bool Explains(CauseRow cause, ClientAnswer? answer) =>
         answer?.Obstacle is { } obstacle && cause.Obstacles.Contains(obstacle);
 
     private static Incident Create(
         ConditionAnalysis analysis,
-        Cause cause,
+        CauseRow cause,
         Fault fault,
         List<Condition> explained,
         (ClientAnswer? Writes, ClientAnswer? Reads)? blamed
@@ -197,7 +191,7 @@ public static class IncidentFinder
             .DefaultIfEmpty(since)
             .Min();
         return new(
-            cause.Name,
+            cause.Cause,
             fault.Members.IsEmpty ? fault.Idcs : fault.Members,
             impact,
             Titles.Create(impactText, fault.What, fault.Shorter),
@@ -247,7 +241,7 @@ public static class IncidentFinder
                 .Where(subject => subject.Length > 0),
         ];
         return new(
-            kind.Name,
+            new(kind.Name),
             subjects,
             kind == ConditionKind.VolumeAtRisk ? Impact.DataAtRisk : Impact.LessRedundancy,
             Message.ForAlert(
@@ -271,7 +265,7 @@ public static class IncidentFinder
         var (impact, impactText) = DescribeImpact(analysis.Clients.Latest.Writes, analysis.Clients.Latest.Reads);
         var why = (writes?.Obstacle is null ? reads : writes)!.Reason;
         return new(
-            "clients_hurt",
+            Cause.ClientsHurt,
             [],
             impact,
             Titles.Create(impactText, why),

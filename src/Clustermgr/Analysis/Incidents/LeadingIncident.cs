@@ -105,18 +105,19 @@ internal static class LeadingIncident
             return analysis.Memory.Leading;
         }
 
-        var kinds = Causes
-            .All.Where(cause => cause.Name == first.Cause)
-            .SelectMany(cause => cause.Explains)
-            .ToHashSet();
-        return new(first with { Explains = CreateFilter(kinds), Narrow = static _ => null }, analysis.Snapshot.At);
+        return new(
+            first with
+            {
+                Explains = CreateFilter(first.Cause),
+                Narrow = static _ => null,
+            },
+            analysis.Snapshot.At
+        );
     }
 
-    private static Func<Condition, bool> CreateFilter(HashSet<ConditionKind> kinds) =>
-        condition => kinds.Contains(condition.Kind);
+    private static Func<Condition, bool> CreateFilter(Cause cause) => condition => cause.Explains(condition.Kind);
 
-    private static bool IsAboutMembers(Incident incident) =>
-        Causes.All.Any(cause => cause.Name == incident.Cause && cause.Explains.Contains(ConditionKind.MemberDown));
+    private static bool IsAboutMembers(Incident incident) => incident.Cause.Explains(ConditionKind.MemberDown);
 
     /// <summary>A new leader often misses a poll or two, and looks stuck, or like the loss of the quorum. Such a title
     /// must not outlast the pause, or the page about the faulty member would carry it.</summary>
@@ -129,6 +130,5 @@ internal static class LeadingIncident
     /// <summary>If the impact is equal, the cause that is listed first in <see cref="Causes"/> counts as
     /// worse.</summary>
     private static bool IsWorse(Incident past, Incident current) =>
-        past.Impact < current.Impact
-        || (past.Impact == current.Impact && Causes.GetRank(past.Cause) < Causes.GetRank(current.Cause));
+        past.Impact < current.Impact || (past.Impact == current.Impact && past.Cause.Rank < current.Cause.Rank);
 }

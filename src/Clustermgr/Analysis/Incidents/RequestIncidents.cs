@@ -20,7 +20,7 @@ internal static class RequestIncidents
             || analysis.Clients.Requests.Window.Samples is not [.., var newest]
             || newest.At - newest.Length > confirmedAt
             || RestsOnRequests(past)
-            || !(RestsOnRequests(successor) || Causes.GetRank(past.Cause) < Causes.GetRank(successor.Cause))
+            || !(RestsOnRequests(successor) || past.Cause.Rank < successor.Cause.Rank)
             || found.Any(incident => incident.Cause == past.Cause)
         )
         {
@@ -47,9 +47,9 @@ internal static class RequestIncidents
         return [ended, .. IncidentFinder.Find(analysis, blames: false).RemoveAll(RestsOnRequests)];
 
         bool RestsOnRequests(Incident incident) =>
-            incident.Cause == "access_fails"
+            incident.Cause == Cause.AccessFails
                 ? !analysis.Clients.Requests.IsAnyDead
-                : FaultAreas.IsSymptom(incident.Cause) && !incident.IsRecovery;
+                : incident.Cause.IsSymptom && !incident.IsRecovery;
     }
 
     /// <summary>Keeps an incident on display between two waves of failures. The history does not record it.</summary>
@@ -67,7 +67,7 @@ internal static class RequestIncidents
             ? past
             : IncidentFinder.CreateUnexplained(analysis);
         var fault =
-            last.Cause == "cause_unknown" && (writes?.FailedPercent ?? reads?.FailedPercent) is not null
+            last.Cause == Cause.Unknown && (writes?.FailedPercent ?? reads?.FailedPercent) is not null
                 ? Messages.NoCauseFound
                 : Messages.FailuresReturn;
         var haveRecovered = new[] { writes, reads }.All(answer =>

@@ -8,8 +8,6 @@ namespace Clustermgr.Analysis.Incidents;
 /// <summary>Mistakes in the list of members, which say nothing about the cluster.</summary>
 internal static class SetupCauses
 {
-    public const string Name = "members_misconfigured";
-
     public static IEnumerable<Fault> Find(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;

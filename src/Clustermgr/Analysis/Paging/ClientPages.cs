@@ -5,7 +5,7 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>Finds the page that follows from the impact on clients. A cause only supplies its words.</summary>
+/// <summary>Finds the pages that follow from the impact on clients. A cause only supplies their text.</summary>
 internal sealed class ClientPages(
     ConditionAnalysis analysis,
     SidecarPages sidecar,
@@ -13,9 +13,6 @@ internal sealed class ClientPages(
     PageList before
 )
 {
-    /// <summary>A diagnosis changes briefly while processes fail or return one by one.</summary>
-    public static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);
-
     private ClientAnalysis Clients => analysis.Clients;
 
     /// <summary>Each kind of evidence that clients fail right now.</summary>
@@ -29,7 +26,7 @@ internal sealed class ClientPages(
             }.OfType<PageCandidate>(),
         ];
 
-    /// <summary>The same rule for each access service, whose share of all requests may be small.</summary>
+    /// <summary>Applies the rule for requests to each access service, whose share of all requests may be small.</summary>
     public IEnumerable<PageCandidate> FindSignsOfServices()
     {
         foreach (var access in Clients.Requests.Counted.Where(Clients.Requests.FailsAlone))
@@ -49,15 +46,16 @@ internal sealed class ClientPages(
                 .Where(incident => incident.CanExplain(ConditionKind.AccessUnresponsive))
                 .Select(incident => incident.Narrow(new(Host: access.Name)));
             var incident = own.FirstOrDefault();
-            yield return sign with
+            var ofService = sign with
             {
                 Key = PageKey.ForRequestsThrough(sidecar.NameOwnHost(access.Name)),
                 Scope = OutageScope.Local,
                 Incident = incident ?? sign.Incident,
                 Sentences = incident is null ? sign.Sentences : [],
-                MayOpen = sign.MayOpen && !before.IsImpactOpen,
-                MinDelay = before.IsOutageOpen || analysis.Storage.Health.MayHangSoon ? GetSettleTime(sign) : default,
             };
+            yield return ofService
+                .HeldBy(PageHold.ImpactHasPaged, before.IsImpactOpen)
+                .HeldBy(PageHold.ImpactSettles, before.IsOutageOpen || analysis.Storage.Health.MayHangSoon);
         }
     }
 
@@ -66,16 +64,15 @@ internal sealed class ClientPages(
         var signs = Signs.FindAll(sign => sign.Key.Subject == PageSubject.Requests);
         if (signs.Count == 0 && Clients.IsFailureInferred)
         {
-            // A lost quorum, a dead proxy and a dead access service give no sign: they page with their own delays.
             var assumed = Create(PageTrigger.ClientsCannotWrite, PageSubject.Clients, ConditionKind.ClientsCannotWrite);
-            signs = [.. Signs.DefaultIfEmpty(assumed.Waiting(PageTimers.Postponement))];
+            signs = [.. Signs.DefaultIfEmpty(assumed.HeldBy(PageHold.CauseHasItsOwnDelay))];
         }
 
         var open = before.Open.Select(page => page.Key).Where(key => key.IsAboutImpact).ToList();
         foreach (var sign in signs)
         {
-            // The open pages take the new title. Only a worse impact opens another one. If this impact has a page of
-            // its own, that about all clients may resolve, so that it can notify again.
+            // The open pages take the new title. Only a worse impact opens another page. If SomeClientsFail is
+            // open, let AllClientsFail resolve, so that it pages again when the outage becomes total again.
             var hasOwnPage = open.Contains(sign.Key) && sign.Key.Kind == PageKind.SomeClientsFail;
             foreach (var key in open.Where(key => !(hasOwnPage && key.Kind == PageKind.AllClientsFail)))
             {
@@ -86,30 +83,29 @@ internal sealed class ClientPages(
             }
             if (!open.Exists(key => key.Kind == sign.Key.Kind || key.Kind == PageKind.AllClientsFail))
             {
-                // A stalled disk may turn out to be the cause, and a wave of failures may only pass this level.
-                var mustSettle = open.Count > 0 || analysis.Storage.Health.MayHangSoon;
-                yield return mustSettle ? sign.Waiting(GetSettleTime(sign)) : sign;
+                yield return sign.HeldBy(PageHold.ImpactSettles, open.Count > 0 || analysis.Storage.Health.MayHangSoon);
             }
         }
     }
 
-    private static TimeSpan GetSettleTime(PageCandidate sign) => sign.IsSettled ? default : SettleTime;
-
     private PageCandidate? FindInRequests(RequestVerdict verdict, ConditionKind needs)
     {
-        if (!verdict.FailsNow || !(verdict.IsSustained || (verdict.Fails && analysis.Memory.IsOneOffCheck)))
+        var isOneOff = analysis.Memory.IsOneOffCheck;
+        if (!verdict.FailsNow || !(verdict.IsSustained || (verdict.Fails && isOneOff)))
         {
             return null;
         }
-        var sign = Create(PageTrigger.RequestsFail, PageSubject.Requests, needs);
-        var since = verdict.SustainedSince < before.ExplainedUntil ? before.ExplainedUntil : verdict.SustainedSince;
-        return sign with
+        var sign = Create(PageTrigger.RequestsFail, PageSubject.Requests, needs) with
         {
-            MayOpen = analysis.Memory.IsOneOffCheck || verdict.ExceedsBurst(before.ExplainedUntil),
             IsAboutReads = needs == ConditionKind.ReadRequestsFail,
-            IsSettled = verdict.KeepsFailing(entirely: sign.Key.Kind == PageKind.AllClientsFail),
-            IsOverdue = analysis.Snapshot.At - since >= PageTimers.Postponement,
         };
+        var since = verdict.SustainedSince < before.ExplainedUntil ? before.ExplainedUntil : verdict.SustainedSince;
+        return sign.HeldBy(PageHold.OnlyABurst, !isOneOff && !verdict.ExceedsBurst(before.ExplainedUntil))
+            .Outlasting(
+                PageHold.ImpactSettles,
+                verdict.KeepsFailing(entirely: sign.Key.Kind == PageKind.AllClientsFail)
+            )
+            .Outlasting(PageHold.CauseHasPaged, analysis.Snapshot.At - since >= PageHold.Postponement);
     }
 
     private PageCandidate? FindInCanary()
@@ -128,11 +124,11 @@ internal sealed class ClientPages(
             ? PageSubject.Requests
             : PageSubject.Clients;
         var failsNow = failing.Exists(tries => tries is not { Put.Last.Error: "", Get.Last.Error: "" });
-        return Create(PageTrigger.CanaryFails, subject, [.. PageEvidence.OfClients]) with
+        var sign = Create(PageTrigger.CanaryFails, subject, [.. PageEvidence.OfClients]) with
         {
-            MayOpen = failsNow,
             IsAboutReads = failing.Exists(tries => tries.Get.IsFailing is true),
         };
+        return sign.HeldBy(PageHold.CanaryWorksAgain, !failsNow);
     }
 
     private PageCandidate? Infer()

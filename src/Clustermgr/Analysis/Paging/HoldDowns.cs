@@ -2,12 +2,13 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>A fault that has come back must stay away for a quarter more than its longest pause.</summary>
+/// <summary>A flapping fault keeps its page open longer. If the fault was gone for four minutes and came back, it must
+/// now stay away for five.</summary>
 internal static class HoldDowns
 {
     private const double Factor = 1.25;
 
-    /// <param name="pause">How long the fault was gone; null if it is new.</param>
+    /// <param name="pause">How long the fault was gone; null for a new fault.</param>
     public static Page Extend(Page page, TimeSpan? pause) =>
         pause <= GetMaxPause(page) && pause * Factor > page.HoldDown
             ? page with

@@ -34,7 +34,7 @@ public sealed record Page(
     public OutageScope? Scope { get; init; }
 
     /// <summary>The cause of the incident that the page belongs to; null if none is known.</summary>
-    public string? Cause { get; init; }
+    public Cause? Cause { get; init; }
 
     [JsonIgnore]
     public PageState State { get; internal init; }
@@ -46,7 +46,7 @@ public sealed record Page(
     [JsonIgnore]
     public ImmutableArray<RemediationStep> Remediation { get; internal init; } = [];
 
-    /// <summary>The last remediation that had more to do than waiting.</summary>
+    /// <summary>The last remediation with a step other than waiting.</summary>
     [JsonIgnore]
     public ImmutableArray<RemediationStep> LastActions { get; internal init; } = [];
 
@@ -65,7 +65,7 @@ public sealed record Page(
     public bool IsOverruled { get; internal init; }
 
     /// <summary>The newest title with the worst impact so far. The last titles of an outage describe its recovery, so
-    /// a page ends under this one.</summary>
+    /// a page resolves under this title.</summary>
     [JsonIgnore]
     public (Impact Impact, string Title)? Worst { get; internal init; }
 
@@ -73,7 +73,7 @@ public sealed record Page(
     [JsonIgnore]
     public Impact Impact { get; internal init; } = Impact.LessRedundancy;
 
-    /// <summary>When the hold-down began; null before that.</summary>
+    /// <summary>When the hold-down began; null while the fault may still be there.</summary>
     internal DateTimeOffset? GoneSince { get; init; }
 
     internal bool Needs(ConditionKind kind) => Conditions.Contains(kind.Name);

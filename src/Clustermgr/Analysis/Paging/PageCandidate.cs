@@ -14,35 +14,40 @@ internal sealed record PageCandidate(
     params ImmutableArray<ConditionKind> Needs
 )
 {
-    /// <summary>False for a fault that keeps its page open, but opens none.</summary>
-    public bool MayOpen { get; init; } = true;
+    /// <summary>The reasons why the fault waits, beside the delay of its trigger.</summary>
+    public ImmutableArray<PageHold> Holds { get; private init; } = [];
 
     public bool IsAboutReads { get; init; }
 
-    /// <summary>Whether the incident lends the page its cause, but not its words.</summary>
-    public bool HasOwnWords { get; init; }
-
-    /// <summary>Whether the evidence itself shows that the fault is steady. Batches of requests need this: they
-    /// are seen too briefly to fill a timer.</summary>
-    public bool IsSettled { get; init; }
-
-    /// <summary>Whether requests have failed for so long that no cause may postpone their page any further.</summary>
-    public bool IsOverdue { get; init; }
+    /// <summary>Whether <see cref="Sentences"/> are the page's whole text. The incident then supplies only the
+    /// cause.</summary>
+    public bool IgnoresIncidentText { get; init; }
 
     public Subject Subject { get; init; } = Subject.Cluster;
 
     /// <summary>The details. If no cause is known, the first sentence is the title.</summary>
     public ImmutableArray<Sentence> Sentences { get; init; } = [];
 
-    /// <summary>Extends the trigger's delay.</summary>
-    public TimeSpan MinDelay { get; init; }
-
-    /// <summary>Set for a crash loop that fails clients. Its outages add up toward the delay.</summary>
+    /// <summary>Set for a crash loop that fails clients. The outages of the loop add up toward the delay.</summary>
     public OutageSeries? Loop { get; init; }
 
     public OutageScope? Scope { get; init; }
 
-    public PageCandidate Waiting(TimeSpan delay) => delay > MinDelay ? this with { MinDelay = delay } : this;
+    /// <summary>The holds that the evidence has already outlasted.</summary>
+    private ImmutableArray<PageHold> Outlasted { get; init; } = [];
 
-    public PageCandidate Saying(params IEnumerable<string> sentences) => this with { Sentences = [.. sentences] };
+    /// <summary>Adds a hold, unless the evidence has outlasted it.</summary>
+    public PageCandidate HeldBy(PageHold hold, bool when = true) =>
+        when && !Outlasted.Contains(hold) ? this with { Holds = Holds.Add(hold) } : this;
+
+    /// <summary>Exempts the fault from a hold that later stages may add. Requests that come in batches need this,
+    /// because they are seen too briefly to fill a timer.</summary>
+    public PageCandidate Outlasting(PageHold hold, bool when) =>
+        when ? this with { Outlasted = Outlasted.Add(hold) } : this;
+
+    public PageCandidate WithSentences(params IEnumerable<string> sentences) =>
+        this with
+        {
+            Sentences = [.. sentences],
+        };
 }

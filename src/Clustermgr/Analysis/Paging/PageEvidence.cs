@@ -8,8 +8,13 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>Whether the absence of a fault was seen, or the exporter merely cannot tell.</summary>
-internal sealed class PageEvidence(ConditionAnalysis analysis, SidecarPages sidecar, ImmutableArray<Incident> incidents)
+/// <summary>Tells whether the absence of a fault was seen, or the exporter merely cannot tell.</summary>
+internal sealed class PageEvidence(
+    ConditionAnalysis analysis,
+    SidecarPages sidecar,
+    ImmutableArray<Incident> incidents,
+    PageList before
+)
 {
     /// <summary>A new process needs this long to probe the hosts, and to hear from its canaries.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(1);
@@ -47,8 +52,8 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, SidecarPages side
             .Select(proxy => PageKey.ForProxies(proxy.Idc)),
     ];
 
-    /// <summary>The proxies and access services that work for this exporter, and the inferred impact if it has
-    /// none.</summary>
+    /// <summary>The pages of the proxies and access services that work for this exporter. If clients seem to work,
+    /// also the pages of the inferred impact.</summary>
     public HashSet<PageKey> Working { get; } =
     [
         .. analysis
@@ -57,11 +62,11 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, SidecarPages side
                 && condition is { State: ConditionState.No, Subject.Idc.Length: > 0 }
             )
             .SelectMany(condition => (PageKey[])[PageKey.ForProxies(condition.Subject.Idc), PageKey.AllProxies]),
-        .. from subject in analysis.Clients.RespondingAccess.Concat(
-            IsWarm(analysis) && analysis.Clients.SeemToWork ? [PageSubject.Clients.Label] : []
-        )
+        .. from subject in analysis
+            .Clients.RespondingAccess.Select(access => PageSubject.Named(sidecar.NameOwnHost(access)))
+            .Concat(IsWarm(analysis) && analysis.Clients.SeemToWork ? [PageSubject.Clients] : [])
         from kind in (PageKind[])[PageKind.AllClientsFail, PageKind.SomeClientsFail]
-        select new PageKey(kind, sidecar.NameOwnHost(subject)),
+        select new PageKey(kind, subject),
     ];
 
     /// <summary>Whether clients are known to write without an obstacle.</summary>
@@ -98,18 +103,19 @@ internal sealed class PageEvidence(ConditionAnalysis analysis, SidecarPages side
         var isCauseLeft =
             incidents.Any(incident => incident.Cause == page.Cause)
             || (page.Key.Kind == PageKind.HostsDown && FailingShards.HasJustFailed(analysis.Storage, page.Key.Host));
-        return (isReturning && page.Scope is not null && !analysis.Memory.Paging.IsImpactOpen)
+        return (isReturning && page.Scope is not null && !before.IsImpactOpen)
             || (verdicts.Any(verdict => verdict.IsSustained) && isCauseLeft);
     }
 
-    /// <summary>Only a page about requests needs a successful one to end.</summary>
+    /// <summary>Whether the end of a page's fault would be seen. Only a page about requests needs successful
+    /// requests for that.</summary>
     public bool CanSee(Page page) =>
         CanSee(page.Key.Kind)
         && !sidecar.HasLostCounters(page.Key)
         && !_unknown.Except(page.Key.IsAboutRequests ? [] : OfRequests).Any(page.Needs)
         && (Working.Contains(page.Key) || !_blocked.Contains(page.Key));
 
-    /// <summary>Whether any page of this kind would be found, including one that an earlier process sent.</summary>
+    /// <summary>Whether any page of this kind would be found, also a page that an earlier process has sent.</summary>
     public bool CanRuleOut(PageKind kind) =>
         CanSee(kind)
         && kind switch

@@ -14,11 +14,8 @@ internal sealed class PageFinder(
     PageList before
 )
 {
-    /// <summary>How long DNS may go on listing a pod that was replaced.</summary>
-    private static readonly TimeSpan DnsLag = TimeSpan.FromMinutes(1);
-
-    /// <summary>Processes that crash together can be found one poll apart. Waiting for it gives one page for
-    /// all.</summary>
+    /// <summary>Processes that crash together can be found one poll apart. Waiting for the next poll gives
+    /// them one page.</summary>
     private static readonly TimeSpan NextProbe = TimeSpan.FromSeconds(4.5);
 
     private readonly StoragePages _storage = new(analysis, incidents, before);
@@ -39,8 +36,8 @@ internal sealed class PageFinder(
             .Select(sidecar.DoubtOtherMember)
             .Select(sidecar.DoubtLostQuorum);
 
-    /// <summary>Conditions that page by themselves. A later, larger fault may explain such a condition too, but does
-    /// not end the page that it has opened.</summary>
+    /// <summary>Conditions that page by themselves. If a later, larger fault explains such a condition too, the
+    /// condition still keeps its own page open.</summary>
     private IEnumerable<PageCandidate> FindSymptoms()
     {
         foreach (var trigger in PageTrigger.All.Where(trigger => trigger.Page is not null))
@@ -52,7 +49,7 @@ internal sealed class PageFinder(
                 var candidates = Attribute(symptom).DefaultIfEmpty(symptom).ToList();
                 if (before.IsOpen(symptom.Key))
                 {
-                    candidates.Add(symptom with { MayOpen = false });
+                    candidates.Add(symptom.HeldBy(PageHold.CauseHasTakenOver));
                 }
                 foreach (var candidate in candidates)
                 {
@@ -62,61 +59,63 @@ internal sealed class PageFinder(
         }
     }
 
-    private OutageSeries? FindLoop(ProcessKey process, bool isSettled = false) =>
+    private OutageSeries? FindLoop(ProcessKey process, bool isFoundAtOnce = false) =>
         analysis.Outages.GetValueOrDefault(process) is { IsLoop: true } loop
-        && (isSettled || analysis.Snapshot.At - loop.DownAt >= NextProbe)
+        && (isFoundAtOnce || analysis.Snapshot.At - loop.DownAt >= NextProbe)
             ? loop
             : null;
 
     private PageKey GetKey(PageTrigger trigger, Subject subject) =>
         subject.Idc.Length > 0 ? GetProxyKey(subject.Idc)
         : trigger.Page == PageKind.QuorumDown ? new(PageKind.QuorumDown)
-        : new(trigger.Page!.Value, subject.Member.Length > 0 ? subject.Member : trigger.Key);
+        : PageKey.Named(trigger.Page!.Value, subject.Member.Length > 0 ? subject.Member : trigger.Key);
 
     /// <summary>A cause that fails clients pages under its own name.</summary>
     private IEnumerable<PageCandidate> FindCausesOfClients() =>
         from sign in _clients.Signs.Concat(_clients.FindSignsOfServices())
         from cause in Attribute(sign)
-        select AsOutage(cause).Waiting(before.IsOutageOpen ? ClientPages.SettleTime : default);
+        select AsOutage(cause).HeldBy(PageHold.SecondCauseSettles, before.IsOutageOpen);
 
     private IEnumerable<PageCandidate> FindDeadAccess()
     {
         var requests = analysis.Clients.Requests;
         var incident = incidents.FirstOrDefault(found => found.CanExplain(ConditionKind.AccessUnresponsive));
-        var delay = analysis.Snapshot.Settings.Paging.GetDelay(PageTrigger.AccessDown);
         foreach (var access in requests.IsAnyDead ? requests.Dead : [])
         {
             var narrowed = incident?.Narrow(new(Host: access)) ?? incident;
-            yield return new(GetDeadKey(access), PageTrigger.AccessDown, narrowed, ConditionKind.AccessUnresponsive)
+            yield return new PageCandidate(
+                GetDeadKey(access),
+                PageTrigger.AccessDown,
+                narrowed,
+                ConditionKind.AccessUnresponsive
+            )
             {
                 Scope = OutageScope.Local,
-                // Hangs can be short, and those of all access services are found in one round.
+                // A hang can be short, and one round finds the hangs of all access services.
                 Loop = FindLoop(
                     new(ProcessKey.Access, access),
-                    isSettled: analysis.Snapshot.Access.All.Any(one =>
+                    isFoundAtOnce: analysis.Snapshot.Access.All.Any(one =>
                         one.Name == access && one.Probes.Verdict == ProbeOutcome.Hung
                     )
                 ),
-                MinDelay = analysis.Snapshot.Access.AreFromDns ? delay + DnsLag : delay,
-            };
+            }.HeldBy(PageHold.DnsMayLag, analysis.Snapshot.Access.AreFromDns);
         }
     }
 
-    /// <summary>A cause with a page of its own postpones the page of one service. The extra minute lets the page
-    /// about all requests come first, which then stands for both.</summary>
     private IEnumerable<PageCandidate> FindFailingAccess() =>
         from sign in _clients.FindSignsOfServices()
-        select Attribute(sign).Any() || analysis.Holds(ConditionKind.ProxiesDown) || before.Open.Any(IsAboutDeadProxies)
-            ? sign.Waiting(PageTimers.Postponement + ClientPages.SettleTime)
-            : sign;
+        select sign.HeldBy(
+            PageHold.AccessHasACause,
+            Attribute(sign).Any() || analysis.Holds(ConditionKind.ProxiesDown) || before.Open.Any(IsAboutDeadProxies)
+        );
 
-    /// <summary>Dead proxies still fail their access services while a fault of a member hides them.</summary>
+    /// <summary>A member's fault can hide the condition ProxiesDown, while the proxies stay dead.</summary>
     private static bool IsAboutDeadProxies(Page page) =>
         page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && page.Needs(ConditionKind.ProxiesDown);
 
-    /// <summary>While one fault fails clients, they cannot show whether another one would. So each fault pages that
-    /// could. One blobnode cannot, unless its IDC has no spare. If all members are read-only, that is intended, and
-    /// no second fault.</summary>
+    /// <summary>During an outage, requests cannot show whether a second fault would block writes too. So every fault
+    /// that could block them pages. One dead blobnode cannot, unless its IDC has no spare host. A cluster whose members
+    /// are all read-only is so on purpose.</summary>
     private IEnumerable<PageCandidate> FindSecondCauses() =>
         from incident in before.IsOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
         where !incident.FailsClients && incident.CanExplain(ConditionKind.ClientsCannotWrite)
@@ -138,7 +137,7 @@ internal sealed class PageFinder(
             && !incidents.Any(incident => incident.Page == PageKind.MonitoringBlind)
         )
         {
-            yield return new PageCandidate(key, PageTrigger.LeaderFlapping, null, ConditionKind.NoLeader).Saying(
+            yield return new PageCandidate(key, PageTrigger.LeaderFlapping, null, ConditionKind.NoLeader).WithSentences(
                 "The cluster keeps losing its leader.",
                 "Check the load, the disks and the logs of the members."
             );
@@ -159,7 +158,7 @@ internal sealed class PageFinder(
 
     private IEnumerable<PageCandidate> SplitByDeadAccess(PageCandidate symptom)
     {
-        // A dead service counts no requests, so failures that were counted are not its symptom.
+        // A dead service counts no requests, so counted failures have another cause.
         if (symptom.Trigger == PageTrigger.RequestsFail)
         {
             return [];
@@ -172,7 +171,7 @@ internal sealed class PageFinder(
         {
             PageKind.QuorumDown or PageKind.MonitoringBlind => [new(kind)],
             PageKind.SomeClientsFail => incident.Subjects.Select(GetProxyKey),
-            _ => incident.Subjects.DefaultIfEmpty(incident.Cause).Select(subject => new PageKey(kind, subject)),
+            _ => incident.Subjects.DefaultIfEmpty(incident.Cause.Name).Select(name => PageKey.Named(kind, name)),
         };
 
     private static PageCandidate Narrow(PageCandidate symptom, PageKey key, string host) =>
@@ -182,7 +181,7 @@ internal sealed class PageFinder(
             Incident = symptom.Incident!.Narrow(new(Host: host)) ?? symptom.Incident,
         };
 
-    // A partial recovery opens no page: the processes that are still down keep the page about all.
+    // A partial recovery opens no page: the proxies that are still down keep the page about all proxies.
     private PageKey GetProxyKey(string idc) =>
         analysis.Services.AreAllProxiesDown || before.IsOpen(PageKey.AllProxies)
             ? PageKey.AllProxies
@@ -190,7 +189,7 @@ internal sealed class PageFinder(
 
     private PageKey GetDeadKey(string access)
     {
-        var all = new PageKey(PageKind.AllClientsFail, sidecar.NameOwnHost(access));
+        var all = PageKey.Named(PageKind.AllClientsFail, sidecar.NameOwnHost(access));
         var wereAllDead = before.IsOpen(all) || before.IsOpen(all with { Subject = PageSubject.Others });
         return analysis.Clients.Requests.AreAllDead || wereAllDead ? all : all with { Kind = PageKind.SomeClientsFail };
     }
@@ -201,7 +200,7 @@ internal sealed class PageFinder(
             Scope = candidate.Key.Kind switch
             {
                 PageKind.DiskHung => OutageScope.Disk,
-                _ when candidate.Incident?.Cause == SetupCauses.Name => null,
+                _ when candidate.Incident?.Cause == Cause.MembersMisconfigured => null,
                 _ when candidate.Incident is { IsLocal: true } => OutageScope.Local,
                 _ => OutageScope.Cluster,
             },

@@ -11,10 +11,11 @@ namespace Clustermgr.Analysis.Paging;
 [method: JsonConstructor]
 public sealed record PageKey(PageKind Kind, PageSubject Subject, string Host = "", string Disk = "")
 {
-    internal static readonly PageKey AllProxies = new(PageKind.AllClientsFail, "all proxies");
+    internal static readonly PageKey AllProxies = Named(PageKind.AllClientsFail, "all proxies");
 
-    public PageKey(PageKind kind, string label = "", string host = "", string disk = "")
-        : this(kind, new PageSubject(label), host, disk) { }
+    /// <summary>Creates the key of a page about the whole cluster.</summary>
+    public PageKey(PageKind kind)
+        : this(kind, PageSubject.Cluster) { }
 
     private bool IsAboutClients => Kind is PageKind.SomeClientsFail or PageKind.AllClientsFail;
 
@@ -28,15 +29,22 @@ public sealed record PageKey(PageKind Kind, PageSubject Subject, string Host = "
     internal bool IsInferredFromMembers =>
         Kind == PageKind.MemberFault || (IsAboutClients && Subject == PageSubject.Clients);
 
+    /// <summary>Reads the labels of an alert.</summary>
+    public static PageKey Parse(PageKind kind, string subject, string host = "", string disk = "") =>
+        new(kind, PageSubject.Parse(subject), host, disk);
+
     public PageLabels ToLabels() => new(LabelNames.ToLabel(Kind), Subject.Label, Host, Disk);
 
+    internal static PageKey Named(PageKind kind, string name, string host = "", string disk = "") =>
+        new(kind, PageSubject.Named(name), host, disk);
+
     internal static PageKey ForDisk(PageKind kind, DiskReading disk) =>
-        new(kind, $"disk {disk.Id}", disk.Host, $"{disk.Id}");
+        Named(kind, $"disk {disk.Id}", disk.Host, $"{disk.Id}");
 
     internal static PageKey ForDisksOf(PageKind kind, string host) =>
-        new(kind, $"disks of {host.Split("://")[^1]}", host);
+        Named(kind, $"disks of {host.Split("://")[^1]}", host);
 
-    internal static PageKey ForProxies(string idc) => new(PageKind.SomeClientsFail, $"proxies of {idc}");
+    internal static PageKey ForProxies(string idc) => Named(PageKind.SomeClientsFail, $"proxies of {idc}");
 
     internal static PageKey ForRequestsThrough(string access) =>
         new(PageKind.SomeClientsFail, PageSubject.ForRequestsThrough(access));

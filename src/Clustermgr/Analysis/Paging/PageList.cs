@@ -1,14 +1,12 @@
-using Clustermgr.Configuration;
-
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>The last stage of the analysis: who is woken. Each list is computed from the previous one.</summary>
+/// <summary>The last stage of the analysis: who is woken. Each list is computed from the previous list.</summary>
 public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTimer> Timers)
 {
     public static readonly PageList None = new([], []);
 
     /// <summary>The subjects that are seen to be healthy, which overrules other exporters. An empty subject says
-    /// that no other page of its kind is needed.</summary>
+    /// that only the open pages of this kind are needed.</summary>
     public ImmutableArray<PageKey> Clear { get; init; } = [];
 
     /// <summary>The pages that have resolved recently, kept to recognize a fault that comes and goes.</summary>
@@ -19,7 +17,7 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
     /// <summary>From when this process may vote that there is a quorum; null until it has seen a leader.</summary>
     internal DateTimeOffset? QuorumVoteFrom { get; init; }
 
-    /// <summary>When the fault of the last resolved outage ended. Clients may pause for long after it.</summary>
+    /// <summary>When the fault of the last resolved outage ended. Clients may stay idle for long afterwards.</summary>
     internal DateTimeOffset? LastOutageEnd { get; init; }
 
     /// <summary>Requests that failed before this time belong to a cause that is gone, and open no page.</summary>
@@ -34,20 +32,8 @@ public sealed record PageList(ImmutableArray<Page> Open, ImmutableArray<PageTime
 
     internal bool IsOpen(PageKey key) => Open.Any(page => page.Key == key);
 
-    /// <summary>The pages that will open if their fault lasts, except for a postponed one.</summary>
+    /// <summary>The pages that will open if their fault lasts, unless their cause has paged.</summary>
     public ImmutableArray<PendingPage> Pending { get; internal init; } = [];
-
-    /// <summary>A disk that hangs again and again keeps one page only if each of its hangs is seen.</summary>
-    internal IEnumerable<string> HostsOfEndedHangs =>
-        Open.Concat(Resolved)
-            .Where(page => page is { Key.Kind: PageKind.DiskHung, GoneSince: not null })
-            .Select(page => page.Key.Host);
-
-    /// <summary>A page without a disk id stands for several disks.</summary>
-    internal bool IsPagedAsHung(ulong disk) =>
-        Open.Any(page =>
-            page.Key.Kind == PageKind.DiskHung && (page.Key.Disk == $"{disk}" || page.Key.Disk.Length == 0)
-        );
 }
 
 public sealed record PendingPage(Page Page, TimeSpan Left);

@@ -8,11 +8,11 @@ public enum SubjectKind
     /// <summary>A member, a process, a host, a disk, a rack or an IDC.</summary>
     Named,
 
-    /// <summary>The impact on clients, as requests or a canary measure it. No exporter that sees clients work by
-    /// inference overrules it.</summary>
+    /// <summary>The impact on clients, as requests or a canary measure it. A peer that only infers that clients
+    /// work cannot cancel this page.</summary>
     Requests,
 
-    /// <summary>The requests through one access service. That service's name alone means that it is dead.</summary>
+    /// <summary>The requests through one access service. The page of a dead service is Named instead.</summary>
     RequestsThroughOne,
 
     /// <summary>The impact on clients, as it is inferred from the cluster.</summary>
@@ -22,25 +22,41 @@ public enum SubjectKind
     Others,
 }
 
-/// <summary>What a page is about. Its label is its identity, in alerts, in votes and in stored state.</summary>
-public sealed record PageSubject(string Label)
+/// <summary>What a page is about. The label is the subject's identity: in alerts, in votes and in stored
+/// state.</summary>
+public sealed record PageSubject
 {
     private const string Through = "requests through ";
 
-    public static readonly PageSubject Cluster = new(""),
-        Requests = new("requests"),
-        Clients = new("clients"),
-        Others = new("others");
+    public static readonly PageSubject Cluster = new(SubjectKind.Cluster, ""),
+        Requests = new(SubjectKind.Requests, "requests"),
+        Clients = new(SubjectKind.Clients, "clients"),
+        Others = new(SubjectKind.Others, "others");
 
-    public SubjectKind Kind =>
-        this == Cluster ? SubjectKind.Cluster
-        : this == Requests ? SubjectKind.Requests
-        : this == Clients ? SubjectKind.Clients
-        : this == Others ? SubjectKind.Others
-        : Label.StartsWith(Through, StringComparison.Ordinal) ? SubjectKind.RequestsThroughOne
-        : SubjectKind.Named;
+    private static readonly PageSubject[] Fixed = [Cluster, Requests, Clients, Others];
+
+    private PageSubject(SubjectKind kind, string label) => (Kind, Label) = (kind, label);
+
+    public SubjectKind Kind { get; }
+
+    public string Label { get; }
+
+    /// <summary>Reads the label of a stored page, a vote or an alert. An unknown label is a name.</summary>
+    public static PageSubject Parse(string label) =>
+        Array.Find(Fixed, subject => subject.Label == label)
+        ?? new(
+            label.StartsWith(Through, StringComparison.Ordinal) ? SubjectKind.RequestsThroughOne : SubjectKind.Named,
+            label
+        );
+
+    public bool Equals(PageSubject? other) => Label == other?.Label;
+
+    public override int GetHashCode() => Label.GetHashCode(StringComparison.Ordinal);
 
     public override string ToString() => Label;
 
-    internal static PageSubject ForRequestsThrough(string access) => new(Through + access);
+    internal static PageSubject Named(string name) => name.Length == 0 ? Cluster : new(SubjectKind.Named, name);
+
+    internal static PageSubject ForRequestsThrough(string access) =>
+        new(SubjectKind.RequestsThroughOne, Through + access);
 }

@@ -45,13 +45,13 @@ internal sealed class PageVotes(ConditionAnalysis analysis, SidecarPages sidecar
     }
 
     /// <summary>Exporters reach the delay of a flapping leader at different failovers. A vote of 0 in between would
-    /// resolve the page of the first one, and restart its delay.</summary>
+    /// resolve the page of the first exporter, and restart its delay.</summary>
     private bool KeepsLosingLeaders(PageList list) =>
         analysis.Outages.GetValueOrDefault(ProcessKey.Leader) is { IsLoop: true }
         && list.Timers.Any(timer => timer.Trigger == PageTrigger.LeaderFlapping);
 
     /// <summary>Returns the pages of failed disks that have ended in this exporter. A sidecar that was away takes those
-    /// failures for new ones, and a new replica does so while they are in repair. Both need to be overruled.</summary>
+    /// failures for new, and so does a new replica while the disks are in repair. Both need to be overruled.</summary>
     /// <param name="current">The pages that are open or pending.</param>
     private IEnumerable<PageKey> FindHandledDisks(List<PageKey> current)
     {
@@ -84,8 +84,8 @@ internal sealed class PageVotes(ConditionAnalysis analysis, SidecarPages sidecar
             )
             .SelectMany(series => sidecar.GetKeys(series.Process));
 
-    /// <summary>Another exporter may measure other access services, so a vote on requests must end soon. That is safe
-    /// unless a replica can have a longer hold-down for the same fault.</summary>
+    /// <summary>Another exporter may measure other access services, so a vote on requests must end soon. Ending
+    /// the vote is safe unless a replica can have a longer hold-down for the same fault.</summary>
     private bool Abstains(Page resolved) =>
         resolved.Key.IsAboutRequests
         && resolved.HoldDown == analysis.Snapshot.Settings.Paging.HoldDown

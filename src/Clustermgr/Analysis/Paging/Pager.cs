@@ -6,7 +6,8 @@ using Clustermgr.Sources.Access;
 
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>Opens a page when its fault has lasted, and resolves it when the fault has stayed away.</summary>
+/// <summary>Opens a page when its fault has lasted, and resolves the page when the fault has stayed away.
+/// <see cref="PageTrigger"/> has the delays, and <see cref="PageHold"/> every other reason why a page waits.</summary>
 /// <param name="shown">The incidents of the status page, which keep a cause while clients recover from it.</param>
 internal sealed class Pager(
     ConditionAnalysis analysis,
@@ -16,19 +17,19 @@ internal sealed class Pager(
     PageList before
 )
 {
-    /// <summary>A page that waited for ever would hide the next outage.</summary>
+    /// <summary>How long a resolved page about clients waits for a cause that keeps returning. A page that waited
+    /// for ever would hide the next outage.</summary>
     private static readonly TimeSpan MaxWaitForCause = TimeSpan.FromMinutes(15);
 
     /// <summary>Further subjects of a kind share one page, which bounds the number of series.</summary>
     private const int MaxSubjects = 20;
 
     private readonly DateTimeOffset _now = analysis.Snapshot.At;
-    private readonly PagingSettings _settings = analysis.Snapshot.Settings.Paging;
-    private readonly PageEvidence _evidence = new(analysis, sidecar, incidents);
+    private readonly PageEvidence _evidence = new(analysis, sidecar, incidents, before);
     private readonly PageTimers _timers = new(
         sidecar.DropOverruledTimers(before),
         analysis.Snapshot.At,
-        analysis.Snapshot.Settings.Paging
+        analysis.Snapshot.Settings
     );
 
     public PageList Decide()
@@ -43,18 +44,20 @@ internal sealed class Pager(
         // The causes come first, so that they can still postpone the page about the impact.
         foreach (var fault in faults.Where(same => !before.IsOpen(same.Key)).OrderBy(same => same.Key.IsAboutImpact))
         {
-            var reasons = fault.Where(one => one.MayOpen && !IsAftermath(one, pages));
-            if (reasons.MinBy(one => GetTimeLeft(one, IsPostponed(one, pages))) is not { } next)
+            var next = fault
+                .Select(candidate => AddHoldsOfCauses(candidate, pages))
+                .Where(candidate => candidate.Holds.All(hold => hold.Effect != HoldEffect.OpensNoPage))
+                .MinBy(GetTimeLeft);
+            if (next is null)
             {
                 continue;
             }
-            var isPostponed = IsPostponed(next, pages);
-            var left = GetTimeLeft(next, isPostponed);
+            var left = GetTimeLeft(next);
             if (left == TimeSpan.Zero)
             {
                 pages.Add(Advance(Open(fault.Key), [next, .. fault]));
             }
-            else if (!isPostponed)
+            else if (!next.Holds.Contains(PageHold.CauseHasPaged))
             {
                 pending.Add(new(Describe(Open(fault.Key), [next]) with { Since = _now - _timers.GetAge(next) }, left));
             }
@@ -90,7 +93,7 @@ internal sealed class Pager(
             : !_evidence.CanSee(page) ? Sighting.Unknown
             : _evidence.IsPaused(page) && !HasImproved(page) ? Sighting.Paused
             : Sighting.Gone;
-        // As in the rules, a 0 for a whole kind ends only the pages on which this exporter has no vote.
+        // As in the rules, a vote of 0 for a whole kind of page ends only the pages on which this exporter has no vote.
         var isOverruled =
             sidecar.IsOverruled(page.Key) || (sighting == Sighting.Unknown && sidecar.IsOverruled(new(page.Key.Kind)));
         if (seen.Count > 0)
@@ -101,18 +104,15 @@ internal sealed class Pager(
         return PageTransition.Advance(page, sighting, isOverruled, _now);
     }
 
-    /// <summary>Pages of one kind resolve together. Otherwise the first to go would notify about the others again. A
-    /// cause that keeps returning fails clients only now and then, so their page also waits for that cause, unless
-    /// it has found another one. A local cause cannot be why all clients have failed.</summary>
+    /// <summary>Whether a resolved page stays open for another page. Pages of one kind resolve together, because
+    /// each change of an Alertmanager group notifies about the remaining pages again. A page about clients also waits
+    /// for a cause that keeps returning, unless the page blames a different fault. A local cause cannot be why all
+    /// clients have failed.</summary>
     private bool WaitsFor(Page page, Page other) =>
         (other.State == PageState.Recovering && other.Key.Kind == page.Key.Kind)
         || (
             page.Key.IsAboutImpact
-            && (
-                page.Cause is null
-                || FaultAreas.IsSymptom(page.Cause)
-                || FaultAreas.Find(page.Cause) == FaultAreas.Find(other.Cause ?? "")
-            )
+            && (page.Cause is null || page.Cause.IsSymptom || page.Cause.Area == other.Cause?.Area)
             && (page.Key.Kind == PageKind.SomeClientsFail || other.Scope == OutageScope.Cluster)
             && _now - page.GoneSince < MaxWaitForCause
             && KeepsReturning(other.Key)
@@ -137,13 +137,20 @@ internal sealed class Pager(
 
     private Page Open(PageKey key)
     {
-        var page = new Page(key, _now, _settings.HoldDown, "", "", []) { IsProven = true, State = PageState.Firing };
+        var page = new Page(key, _now, analysis.Snapshot.Settings.Paging.HoldDown, "", "", [])
+        {
+            IsProven = true,
+            State = PageState.Firing,
+        };
         return HoldDowns.Extend(page, _now - before.Resolved.LastOrDefault(earlier => earlier.Key == key)?.GoneSince);
     }
 
     private Page Describe(Page page, List<PageCandidate> seen)
     {
-        var (sentences, incident) = (seen[0].Sentences, seen[0].HasOwnWords ? null : FindWords(seen[0]));
+        var (sentences, incident) = (
+            seen[0].Sentences,
+            seen[0].IgnoresIncidentText ? null : FindIncidentForText(seen[0])
+        );
         var firstSentence = sentences.FirstOrDefault()?.ToString() ?? page.Key.Subject.Label;
         var title = Incident.Shorten(sidecar.NameOwnHost(incident?.Title ?? firstSentence.TrimEnd('.')));
         var impact = incident?.Impact ?? Impact.None;
@@ -172,7 +179,7 @@ internal sealed class Pager(
     }
 
     /// <summary>Returns the incident that supplies the texts; null if no cause is known.</summary>
-    private Incident? FindWords(PageCandidate fault)
+    private Incident? FindIncidentForText(PageCandidate fault)
     {
         var found = fault.Incident?.Fault is null ? null : fault.Incident;
         return fault.Key.IsAboutImpact && found?.Page is null
@@ -180,26 +187,36 @@ internal sealed class Pager(
             : found;
     }
 
-    /// <summary>When a cause ends, the requests that it has failed are still in the newest reading. From the next round
-    /// on, <see cref="PageList.ExplainedUntil"/> leaves them out.</summary>
-    private bool IsAftermath(PageCandidate fault, List<Page> open) =>
-        fault.Trigger == PageTrigger.RequestsFail && before.FindOutageEnd(open) == _now;
+    /// <summary>Adds the holds that depend on the pages of causes, which are decided first in each round. After the
+    /// round in which a cause ends, <see cref="PageList.ExplainedUntil"/> leaves its requests out.</summary>
+    private PageCandidate AddHoldsOfCauses(PageCandidate fault, List<Page> open) =>
+        fault
+            .HeldBy(
+                PageHold.CauseHasJustEnded,
+                fault.Trigger == PageTrigger.RequestsFail && before.FindOutageEnd(open) == _now
+            )
+            .HeldBy(
+                PageHold.CauseHasPaged,
+                fault.Key.IsAboutImpact
+                    && open.Exists(page =>
+                        Postpones(page) && !(fault.IsAboutReads && page.Key.Kind == PageKind.OutOfSpace)
+                    )
+            );
 
-    private bool IsPostponed(PageCandidate fault, List<Page> open) =>
-        fault is { Key.IsAboutImpact: true, IsOverdue: false }
-        && open.Exists(page => Postpones(page) && !(fault.IsAboutReads && page.Key.Kind == PageKind.OutOfSpace));
-
-    /// <summary>A cause that is gone counts only while its failed requests are in the last minute, and for one more
-    /// round, so that the next cause can take over. A faulty proxy or access service does not explain requests that
-    /// fail through another one.</summary>
+    /// <summary>Whether a cause's page postpones the page about clients. A cause that is gone counts only while its
+    /// failed requests are in the last minute, and for one more round, so that the next cause can take over. A faulty
+    /// proxy or access service does not explain requests that fail through another service.</summary>
     private bool Postpones(Page page) =>
         page is { Scope: not null, Key.IsAboutImpact: false }
-        && _now - page.Since < PageTimers.Postponement
+        && _now - page.Since < PageHold.Postponement
         && !(before.At - page.GoneSince >= TrafficWindow.Minute)
         && !(page is { Key.Kind: PageKind.SomeClientsFail, GoneSince: null } && analysis.Clients.FailsElsewhere);
 
-    private TimeSpan GetTimeLeft(PageCandidate fault, bool isPostponed) =>
-        analysis.Memory.IsOneOffCheck && !isPostponed ? default : _timers.GetTimeLeft(fault, isPostponed);
+    /// <summary>A one-off check cannot wait, but leaves an outage to the page of its cause.</summary>
+    private TimeSpan GetTimeLeft(PageCandidate fault) =>
+        analysis.Memory.IsOneOffCheck && !fault.Holds.Contains(PageHold.CauseHasPaged)
+            ? default
+            : _timers.GetTimeLeft(fault);
 
     private IEnumerable<PageCandidate> Limit(IEnumerable<PageCandidate> candidates)
     {

@@ -8,8 +8,8 @@ using Clustermgr.Sources.Sidecars;
 
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>How the pages of a sidecar differ, because it can lose its network together with its member. Nothing here
-/// changes the pages of a central exporter.</summary>
+/// <summary>How the pages of a sidecar differ, because a sidecar can lose its network together with its member.
+/// Nothing here changes the pages of a central exporter.</summary>
 public sealed class SidecarPages(ClusterSnapshot snapshot)
 {
     /// <summary>The faults that a process shows itself, without any member.</summary>
@@ -27,37 +27,39 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
     /// <summary>The access services whose requests this sidecar measures.</summary>
     public IEnumerable<string> Access => snapshot.Access.All.Select(access => NameOwnHost(access.Name));
 
-    /// <summary>The votes of 0 of the other sidecars that look at the same thing as this one. That another sidecar
-    /// can read the members says nothing about this one, and requests through other access services can differ.
-    /// </summary>
-    public IEnumerable<PageLabels> ClearedByPeers =>
-        from report in Reports
-        let measuresTheSame = MeasuresTheSame(report)
-        from clear in report.Clear
-        where !IsOfKind(clear, PageKind.MonitoringBlind)
-        where
-            measuresTheSame
-            || new PageSubject(clear.Subject).Kind is not (SubjectKind.Cluster or SubjectKind.Requests)
-            || !(IsOfKind(clear, PageKind.SomeClientsFail) || IsOfKind(clear, PageKind.AllClientsFail))
-        select clear;
+    /// <summary>The votes of 0 that count against this sidecar's pages. A peer cannot vote on whether this sidecar can
+    /// read the members. A peer's vote on clients counts only if the peer measures the same access services.</summary>
+    public IReadOnlyList<PageLabels> ClearedByPeers =>
+        field ??= [
+            .. from report in Reports
+            let measuresTheSame = MeasuresTheSame(report)
+            from clear in report.Clear
+            where !IsOfKind(clear, PageKind.MonitoringBlind)
+            where
+                measuresTheSame
+                || PageSubject.Parse(clear.Subject).Kind is not (SubjectKind.Cluster or SubjectKind.Requests)
+                || !(IsOfKind(clear, PageKind.SomeClientsFail) || IsOfKind(clear, PageKind.AllClientsFail))
+            select clear,
+        ];
 
     private IEnumerable<SidecarReport> Reports => snapshot.Sidecars.Select(peer => peer.Report).OfType<SidecarReport>();
 
-    /// <summary>Returns the reports of the voting sidecars to which this one may leave a page. A peer cannot stand in
-    /// for this sidecar's blindness, or for requests that it does not measure.</summary>
+    /// <summary>Returns the reports of the voting sidecars to which this sidecar may leave a page. A peer cannot
+    /// stand in for this sidecar's blindness, or for requests that the peer does not measure.</summary>
     public IEnumerable<SidecarReport> GetWitnesses(PageKey key) =>
         Reports.Where(report =>
             key.Kind != PageKind.MonitoringBlind && (!key.IsAboutRequests || MeasuresTheSame(report))
         );
 
-    /// <summary>While a sidecar is cut off, its QuorumDown also overrules what it infers from the members. Prometheus
-    /// still gets its vote on its own member, because there the other sidecars overrule that QuorumDown.</summary>
+    /// <summary>Whether a peer votes 0 on the page. While a sidecar is cut off, its QuorumDown also overrules the pages
+    /// that the sidecar infers from the members. Prometheus still gets the vote on the sidecar's own member, because
+    /// there the peers overrule the QuorumDown.</summary>
     public bool IsOverruled(PageKey key) =>
         (key.IsInferredFromMembers && snapshot.IsCutOff) || ClearedByPeers.Contains(key.ToLabels());
 
-    /// <summary>If another sidecar sees a quorum before this one does, this one was only cut off. The time in which it
-    /// took clients to fail for lack of a quorum then counts for nothing. Once the page is paused, the sidecar
-    /// sees the quorum too, and clients that still fail count again.</summary>
+    /// <summary>If a peer sees a quorum first, this sidecar was only cut off, and was wrong to infer that clients
+    /// fail. So the timers of the inferred impact are dropped. Once QuorumDown is paused, this sidecar sees the quorum
+    /// too, and clients that still fail count again.</summary>
     internal PageList DropOverruledTimers(PageList pages) =>
         pages.Open.Any(page =>
             page is { Key.Kind: PageKind.QuorumDown, State: PageState.Firing or PageState.Held }
@@ -69,8 +71,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             }
             : pages;
 
-    /// <summary>An access service on 127.0.0.1 is another one for each sidecar, so pages name it after its host.
-    /// </summary>
+    /// <summary>Each sidecar means a different access service by 127.0.0.1, so pages name the host instead.</summary>
     internal string NameOwnHost(string text)
     {
         var own = snapshot.OwnMember;
@@ -82,13 +83,13 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         return text;
     }
 
-    /// <summary>Whatever else the members show, a sidecar that is cut off is never without QuorumDown.</summary>
+    /// <summary>A sidecar that is cut off always has QuorumDown, whatever the members show.</summary>
     internal IEnumerable<PageCandidate> Find() =>
         FindBlindness()
             .Concat(FindIsolatedMember())
             .Concat(snapshot.IsCutOff ? [AssumeLostQuorum(ConditionKind.NoLeader)] : []);
 
-    /// <summary>A sidecar that is cut off votes only on the quorum, its own member, and what it measures.</summary>
+    /// <summary>A sidecar that is cut off votes only on the quorum, its own member, and measured faults.</summary>
     internal bool CanSee(PageCandidate fault) =>
         fault.Key switch
         {
@@ -117,12 +118,12 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         fault.Key.Kind == PageKind.MemberFault
         && snapshot is { ReachesMajority: false, Settings.Role: SidecarWithPeers(var own) }
         && fault.Key.Subject.Label != own
-            ? fault.Waiting(snapshot.Settings.Paging.GetDelay(PageTrigger.NoLeader))
+            ? fault.HeldBy(PageHold.SidecarMayBeCutOff)
             : fault;
 
-    /// <summary>A sidecar that is partitioned with its member sees a lost quorum. In Prometheus, the others can
-    /// overrule it after their election. If it sends the page itself, no vote could reach it. The same doubt holds for
-    /// the impact that it infers.</summary>
+    /// <summary>A sidecar that is partitioned with its member sees a lost quorum. In Prometheus, the peers can
+    /// overrule that page after their election. If the sidecar sends the page itself, no vote could reach it, so the
+    /// page does not wait. The texts of the page, and of the inferred impact, state the doubt.</summary>
     internal PageCandidate DoubtLostQuorum(PageCandidate fault)
     {
         var isQuorum = fault.Key.Kind == PageKind.QuorumDown;
@@ -134,10 +135,9 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         {
             return fault;
         }
-        var paging = snapshot.Settings.Paging;
-        fault = paging.SendsAlways || !isQuorum ? fault : fault.Waiting(paging.GetDelay(PageTrigger.NoLeader));
+        fault = fault.HeldBy(PageHold.OthersMayElect, isQuorum && !snapshot.Settings.Paging.SendsAlways);
         var unreachable = snapshot.Members.Where(member => !member.Up).Select(member => member.Name);
-        return (fault with { HasOwnWords = true }).Saying(
+        return (fault with { IgnoresIncidentText = true }).WithSentences(
             $"{(isQuorum ? "The quorum is lost" : "No client can write")}, or the host of {own} is cut off.",
             $"Its sidecar cannot reach {string.Join(", ", unreachable)}.",
             $"If those members have a leader, restore the network of {own}.",
@@ -152,7 +152,11 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         return process.Service switch
         {
             ProcessKey.ProxiesOfIdc => [PageKey.ForProxies(subject), PageKey.AllProxies],
-            ProcessKey.Access => [new(PageKind.SomeClientsFail, subject), new(PageKind.AllClientsFail, subject)],
+            ProcessKey.Access =>
+            [
+                PageKey.Named(PageKind.SomeClientsFail, subject),
+                PageKey.Named(PageKind.AllClientsFail, subject),
+            ],
             _ => [],
         };
     }
@@ -164,7 +168,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
 
     private static bool IsOfKind(PageLabels page, PageKind kind) => page.Page == LabelNames.ToLabel(kind);
 
-    /// <summary>A sidecar that knows no other member must assume the worst, until another one overrules it.</summary>
+    /// <summary>A sidecar that knows no other member must assume the worst, until a peer overrules the page.</summary>
     private IEnumerable<PageCandidate> FindBlindness()
     {
         if (snapshot is not { AreAllMembersDown: true, Settings.Role: LoneSidecar, Members: [var own] })
@@ -173,34 +177,37 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         }
         var lost = AssumeLostQuorum(ConditionKind.ClusterBlind);
         yield return own.Outcome == Outcome.Auth
-            ? (lost with { Key = new(PageKind.MonitoringBlind), Scope = null }).Saying(
+            ? (lost with { Key = new(PageKind.MonitoringBlind), Scope = null }).WithSentences(
                 $"{own.Name} refuses the secret of its sidecar.",
                 "Give that sidecar auth.secret of clustermgr."
             )
         : own.Outcome == Outcome.Tls
-            ? lost.Saying($"The certificate check fails for {own.Name}, so the quorum is unknown.", $"{own.Detail}.")
-        : lost.Saying(
+            ? lost.WithSentences(
+                $"The certificate check fails for {own.Name}, so the quorum is unknown.",
+                $"{own.Detail}."
+            )
+        : lost.WithSentences(
             $"The quorum is lost, or only {own.Name} is down.",
             "Its sidecar knows no other member.",
             "Start the members that are down."
         );
     }
 
-    /// <summary>Only its sidecar sees that a partitioned member rejects clients, and the others overrule that sidecar's
-    /// lost quorum. If the other hosts are really down, this page is a duplicate.</summary>
+    /// <summary>Only the member's own sidecar sees that a partitioned member rejects clients, and the peers overrule
+    /// that sidecar's QuorumDown. If the other hosts are really down, this page is a duplicate.</summary>
     private IEnumerable<PageCandidate> FindIsolatedMember() =>
         from member in snapshot.Members
         where snapshot.Settings.Role is LoneSidecar || (!snapshot.ReachesMajority && member.Name == snapshot.OwnMember)
         where member is { Up: true, Reading: { Raft.Leader: 0, Blobnodes.Writable: 0 } }
         select new PageCandidate(
-            new(PageKind.MemberFault, member.Name),
+            PageKey.Named(PageKind.MemberFault, member.Name),
             PageTrigger.MemberIsolated,
             null,
             ConditionKind.ClientsCannotWrite
         )
         {
             Scope = OutageScope.Local,
-        }.Saying(
+        }.WithSentences(
             $"{member.Name} reaches no majority, and rejects clients.",
             "If the other members have a leader, stop it until connectivity is restored.",
             "Otherwise restore the quorum first."

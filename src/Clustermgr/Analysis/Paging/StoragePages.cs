@@ -12,8 +12,8 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Paging;
 
-/// <summary>Finds the pages about disks, hosts, repairs and data. Each disk and host has its own, unless a whole host,
-/// rack or IDC has failed.</summary>
+/// <summary>Finds the pages about disks, hosts, repairs and data. Each disk and host has its own page, unless a whole
+/// host, rack or IDC has failed.</summary>
 internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<Incident> incidents, PageList before)
 {
     public bool MayHostsFailClients =>
@@ -28,7 +28,9 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
 
     public IEnumerable<PageCandidate> Find() =>
         [
-            .. Find(ConditionKind.VolumeAtRisk, PageTrigger.VolumeAtRisk, _ => new(PageKind.DataAtRisk, "volumes")),
+            .. Find(ConditionKind.VolumeAtRisk, PageTrigger.VolumeAtRisk, _ =>
+                PageKey.Named(PageKind.DataAtRisk, "volumes")
+            ),
             .. Find(ConditionKind.DiskHung, PageTrigger.DiskHung, _ => new(PageKind.DiskHung))
                 .SelectMany(SplitByHungDisk),
             .. FindBrokenDisks(),
@@ -58,29 +60,25 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         var counts = failed.SelectMany(GetPlaces).CountBy(place => place).ToDictionary();
 
         // An unreachable member may only be partitioned, and then loses the heartbeats of hosts that are healthy.
-        // When it returns, their next heartbeats must first arrive.
+        // When the member returns, the next heartbeats of those hosts must first arrive.
         var mayLoseHeartbeats = Snapshot.At - analysis.Raft.HostLastDownAt < MemberAnalysis.HeartbeatsWithin;
         return failed
             .GroupBy(host =>
-                Choose(new(PageKind.HostsDown, host.Name, host.Url), GetPlaces(host), place =>
+                Choose(PageKey.Named(PageKind.HostsDown, host.Name, host.Url), GetPlaces(host), place =>
                     counts[place] > 1 && !working.Contains(place)
                 )
             )
             .Select(hosts =>
-                candidate with
-                {
-                    Key = hosts.Key,
-                    Incident = incident.Narrow(new(Host: hosts.Key.Host)) ?? incident,
-                    MayOpen =
-                        candidate.MayOpen
-                        && !(mayLoseHeartbeats && hosts.All(host => host.Liveness == Liveness.Disconnected)),
-                }
+                (candidate with { Key = hosts.Key, Incident = incident.ForHost(hosts.Key.Host) }).HeldBy(
+                    PageHold.HeartbeatsMayBeLost,
+                    mayLoseHeartbeats && hosts.All(host => host.Liveness == Liveness.Disconnected)
+                )
             );
 
         PageKey[] GetPlaces(HostState host) =>
             [
-                new(PageKind.HostsDown, host.Idc),
-                new(
+                PageKey.Named(PageKind.HostsDown, host.Idc),
+                PageKey.Named(
                     PageKind.HostsDown,
                     $"{host.Idc}/{Snapshot.LastHostChunks?.Hosts.GetValueOrDefault(host.Url)?.Rack}"
                 ),
@@ -124,32 +122,32 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         );
         var failed = DiskHealthConditions.FindUnprovenFailures(analysis.Storage);
 
-        // An earlier process has paged for these, and may have seen their repair make progress.
+        // An earlier process has paged for these disks, and may have seen their repair make progress.
         var old = failed.FindAll(disk =>
             disk.State == DiskState.Repairing
             && Snapshot.BeganAt - Snapshot.Disks.FailedAt.GetValueOrDefault(disk.Disk.Id)
                 > DiskHealthConditions.RepairProvenAfter
         );
 
-        // Disks that are only counted wait for the list that names them, except in a one-off check.
-        var listedWithin = before.At is null ? default : Snapshot.Settings.DiskInterval * 1.5;
+        // A one-off check has no earlier round, and will read no further list.
+        var awaitsList = before.At is not null;
         return
         [
             .. SplitByDisk(failure, [.. failed.Except(old).Select(record => record.Disk)]),
-            .. SplitByDisk(failure with { MayOpen = false }, [.. old.Select(record => record.Disk)]),
-            // Each further disk of a host has a page of its own, so that it notifies again.
+            .. SplitByDisk(failure.HeldBy(PageHold.PagedByEarlierProcess), [.. old.Select(record => record.Disk)]),
+            // Each further disk of a host has a page of its own, so that each failure notifies.
             .. from held in analysis.Storage.Health.Unidentified
             let subject = new Subject(Host: held.Host, Idc: held.Candidates.FirstOrDefault()?.Idc ?? "")
             let incident = IncidentFinder.FindOfDisk(analysis, failure.Incident, PageKind.DiskBroken, subject)
             from ordinal in Enumerable.Range(1, held.Count)
             select failure with
             {
-                Key = new(PageKind.DiskBroken, $"failing disk {ordinal} of {held.HostName}", held.Host),
+                Key = PageKey.Named(PageKind.DiskBroken, $"failing disk {ordinal} of {held.HostName}", held.Host),
                 Incident = incident,
             },
             .. from disk in Snapshot.ShardnodeDisks.FindRecent(Snapshot.At)
             select Unlisted(
-                new(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),
+                PageKey.Named(PageKind.DiskBroken, $"shardnode disk {disk.Id}", disk.Host),
                 $"Shardnode disk {disk.Id} has failed: {disk.Path} on {disk.Host}."
             ),
             .. from row in DiskFacts.GetBroken(analysis.Storage)
@@ -159,20 +157,22 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
                         && !Snapshot.Disks.All.Any(record => record.Disk.Idc == row.Idc)
                     : IsUnlistedShardnodeDisk(row.Idc)
             let title = $"{Pluralizer.Count(row.Disks, $"{row.Type} disk", "is")} broken in {row.Idc}."
-            select Unlisted(new(PageKind.DiskBroken, $"{row.Type} disks"), title).Waiting(listedWithin),
+            select Unlisted(PageKey.Named(PageKind.DiskBroken, $"{row.Type} disks"), title)
+                .HeldBy(PageHold.DiskIsNotListedYet, awaitsList),
             .. from row in DiskFacts.GetUnlistedRepairs(analysis.Storage)
             let title = $"{Pluralizer.Count(row.Disks, "blobnode disk", "is")} in repair in {row.Idc}."
-            select Unlisted(new(PageKind.DiskBroken, "blobnode disks"), title).Waiting(listedWithin),
+            select Unlisted(PageKey.Named(PageKind.DiskBroken, "blobnode disks"), title)
+                .HeldBy(PageHold.DiskIsNotListedYet, awaitsList),
         ];
 
         PageCandidate Unlisted(PageKey key, string title) =>
-            new PageCandidate(key, PageTrigger.DiskBroken, null).Saying(
+            new PageCandidate(key, PageTrigger.DiskBroken, null).WithSentences(
                 title,
                 "Check that the repair begins, and do not pull a disk before it has ended."
             );
     }
 
-    /// <summary>/stat may still count a disk as broken when it has paged, and is repaired.</summary>
+    /// <summary>/stat may still count a disk as broken after that disk has paged, and is repaired.</summary>
     private bool IsUnlistedShardnodeDisk(string idc) =>
         !Snapshot.ShardnodeDisks.FindRecent(Snapshot.At).Any()
         && (
@@ -185,7 +185,10 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
     {
         var isRisky = analysis.Holds(ConditionKind.RiskHigh);
         var expired = Find(ConditionKind.DisksSilent, PageTrigger.ExpiredSurge, of =>
-                new(PageKind.HostsDown, of.Task == ServiceRecord.Blobnode ? of.Idc : $"{of.Task}s of {of.Idc}")
+                PageKey.Named(
+                    PageKind.HostsDown,
+                    of.Task == ServiceRecord.Blobnode ? of.Idc : $"{of.Task}s of {of.Idc}"
+                )
             )
             .ToList();
         var broken = Snapshot
@@ -215,7 +218,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
             },
             .. isRisky && broken.Distinct().Count() > 1
                 ? Find(ConditionKind.DiskBroken, PageTrigger.BrokenInTwoIdcs, _ =>
-                    new(PageKind.DataAtRisk, "disks of several IDCs")
+                    PageKey.Named(PageKind.DataAtRisk, "disks of several IDCs")
                 )
                 : [],
         ];
@@ -246,7 +249,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
         ];
 
         IEnumerable<PageCandidate> Block(ConditionKind kind, PageTrigger trigger, Func<Subject, string> name) =>
-            Find(kind, trigger, subject => new(PageKind.RepairBlocked, name(subject)));
+            Find(kind, trigger, subject => PageKey.Named(PageKind.RepairBlocked, name(subject)));
     }
 
     /// <summary>Returns a candidate for each subject of a condition that holds.</summary>

@@ -92,7 +92,7 @@ internal sealed class SidecarGate
             return message;
         }
         var isPage = Enum.TryParse<PageKind>(alert.Rule.ShortName, out var kind);
-        var key = new PageKey(kind, alert.Labels["subject"], alert.Labels["host"], alert.Labels["disk_id"]);
+        var key = PageKey.Parse(kind, alert.Labels["subject"], alert.Labels["host"], alert.Labels["disk_id"]);
         var page = _pages.FirstOrDefault(open => isPage && open.Key == key);
         var mayOpen = isPage
             ? page is not null && MayOpen(page)

@@ -27,7 +27,7 @@ internal sealed class PageTriggerConverter : JsonConverter<PageTrigger>
 internal sealed class PageSubjectConverter : JsonConverter<PageSubject>
 {
     public override PageSubject Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        new(reader.GetString()!);
+        PageSubject.Parse(reader.GetString()!);
 
     public override void Write(Utf8JsonWriter writer, PageSubject value, JsonSerializerOptions options) =>
         writer.WriteStringValue(value.Label);

@@ -73,7 +73,7 @@ internal static class ConditionFamilies
             (lines, incident) =>
                 lines.Add(
                     ToNumber(incident.Impact),
-                    incident.Cause,
+                    incident.Cause.Name,
                     LabelNames.ToLabel(incident.Impact),
                     incident.Title
                 )

@@ -132,7 +132,7 @@ internal sealed record ClientAnswerDocument(
 
 internal sealed class IncidentDocument(Incident incident, ClusterAnalysis analysis)
 {
-    public string Cause => incident.Cause;
+    public string Cause => incident.Cause.Name;
     public ImmutableArray<string> Subjects => incident.Subjects;
 
     /// <summary>The incident's impact. The released JSON API calls this field "harm".</summary>

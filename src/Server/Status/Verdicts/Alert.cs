@@ -60,7 +60,7 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
 
     public PageKey? PageKey =>
         Enum.TryParse<PageKind>(Name, out var kind)
-            ? new(kind, GetLabel("subject"), GetLabel("host"), GetLabel("disk_id"))
+            ? PageKey.Parse(kind, GetLabel("subject"), GetLabel("host"), GetLabel("disk_id"))
             : null;
 
     /// <summary>Deletions may have been stopped on purpose, so their command only lists the switches.</summary>

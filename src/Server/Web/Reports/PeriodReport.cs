@@ -47,7 +47,7 @@ internal sealed class PeriodReport
         Causes =
         [
             .. from incident in Incidents
-            group incident by incident.Cause into same
+            group incident by incident.Cause.Name into same
             let failures = same.SelectMany(ListFailures).ToList()
             let measured = SumMinutes(failures.Where(range => !range.Estimated), period)
             orderby same.Min(incident => incident.Impact), same.Key

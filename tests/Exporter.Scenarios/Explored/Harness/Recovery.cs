@@ -82,7 +82,7 @@ internal sealed class Recovery
             foreach (var subject in incident.Subjects)
             {
                 var isWell = members.FirstOrDefault(member => member.Name == subject) is { } blamed
-                    ? blamed.Works && (blamed.HasCounted || incident.Cause != "member_uncounted")
+                    ? blamed.Works && (blamed.HasCounted || incident.Cause.Name != "member_uncounted")
                     : !_cluster.IsHurt(subject);
                 if (For($"{subject} is well, not {incident.Cause}", isWell) > Lag)
                 {

@@ -64,7 +64,7 @@ internal sealed record SiteOutcome(
 
         List<string> causes = [];
         var series = IncidentRun.Play(incident, incident.Watching, watch: (_, analysis) =>
-            causes.AddRange(analysis.Incidents.Select(found => found.Cause))
+            causes.AddRange(analysis.Incidents.Select(found => found.Cause.Name))
         );
         var timeline = series.Evaluate(Matrix.Rules);
         Assert.Equal("", timeline.Errors);

@@ -16,7 +16,7 @@ public sealed class FaultFileTests
         await recorded.RestartAsync(30, meanwhile);
         recorded.Run(300);
 
-        Assert.Equal(cause, recorded.Polled.Analysis.Incidents.SingleOrDefault()?.Cause);
+        Assert.Equal(cause, recorded.Polled.Analysis.Incidents.SingleOrDefault()?.Cause.Name);
     }
 
     /// <summary>The first form of faults.json has no time of its own, so the time of the file counts.</summary>
