@@ -194,7 +194,7 @@ public sealed class ClusterView(
     {
         if (
             !Analysis.Raft.Peers.Any(voter =>
-                voter is { IsVoter: true, IsHeard: false } && (voter.Row.Id == peer || voter.Member is { Up: true })
+                voter is { IsVoter: true, IsInContact: false } && (voter.Row.Id == peer || voter.Member is { Up: true })
             ) && !LeaderEligibility.IsAnyInTransition(Analysis.Raft)
         )
         {

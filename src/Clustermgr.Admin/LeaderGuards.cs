@@ -21,7 +21,7 @@ public static class LeaderGuards
         var refusal =
             peer.IsLeader ? $"{name} leads already"
             : peer.Row.Learner is true ? $"{name} is a learner, and the server ignores a transfer to one"
-            : !peer.IsHeard
+            : !peer.IsInContact
                 ? $"the leader has no contact with {name}, and would accept no writes until it gives up the "
                     + "transfer. After an election this can last 10 s"
             : peer.IneligibleReason is { } reason ? $"{name} {reason}: it must not lead"

@@ -111,7 +111,7 @@ public static class MemberGuards
         var rest = PeerLookup.GetVoters(analysis).FindAll(voter => voter.Row.Id != id);
         var majority = Leadership.MajorityOf(rest.Count);
         var healthy = PeerLookup.CountHealthy(analysis, rest);
-        var active = rest.Count(voter => voter.IsHeard);
+        var active = rest.Count(voter => voter.IsInContact);
         // --force may override the check if voters only lag or are unreachable from here. It may not if the leader
         // would lose its majority of active voters, because no later write could undo that.
         Objection?[] objections =
@@ -128,7 +128,7 @@ public static class MemberGuards
                     Forcible: active >= majority
                 )
                 : null,
-            peer.IsHeard && !IsReached(analysis, peer)
+            peer.IsInContact && !IsReached(analysis, peer)
                 ? new Objection(
                     $"the leader reaches {name}, but no address in the configuration reaches it: the address may be wrong "
                         + "and the member healthy",
@@ -152,14 +152,14 @@ public static class MemberGuards
     /// a dead voter as active for up to 20 s.</summary>
     public static bool DependsOnUnreachableVoters(ClusterAnalysis analysis, ulong id)
     {
-        if (PeerLookup.Find(analysis, id) is { } peer && peer.IsHeard && !IsReached(analysis, peer))
+        if (PeerLookup.Find(analysis, id) is { } peer && peer.IsInContact && !IsReached(analysis, peer))
         {
             return true;
         }
         var rest = PeerLookup.GetVoters(analysis).FindAll(voter => voter.Row.Id != id);
         var majority = Leadership.MajorityOf(rest.Count);
-        return rest.Count(voter => voter.IsHeard) >= majority
-            && rest.Count(voter => voter is { IsHeard: true, Follows: true }) < majority;
+        return rest.Count(voter => voter.IsInContact) >= majority
+            && rest.Count(voter => voter is { IsInContact: true, Follows: true }) < majority;
     }
 
     /// <summary>Returns false if the peer may be one of the configured members that do not respond.</summary>

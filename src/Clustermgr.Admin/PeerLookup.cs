@@ -24,7 +24,7 @@ public static class PeerLookup
     /// <summary>Counts the healthy voters. Uses the leader's raw active flag, because one poll cannot smooth
     /// it.</summary>
     public static int CountHealthy(ClusterAnalysis analysis, IEnumerable<PeerView> voters) =>
-        QuorumRules.CountHealthy(analysis.Snapshot, [.. voters.Where(voter => voter.IsHeard)]).Sure;
+        QuorumRules.CountHealthy(analysis.Snapshot, [.. voters.Where(voter => voter.IsInContact)]).Sure;
 
     public static string Summarize(ClusterAnalysis analysis)
     {

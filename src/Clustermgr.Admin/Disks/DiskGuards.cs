@@ -217,7 +217,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
 
         var unknown = analysis.Raft.Peers.Where(peer => peer is { IsVoter: true, Member: null }).ToList();
         return analysis.Raft.Peers.IsEmpty ? "no leader lists the voters, and one of them may be blocking heartbeats"
-            : unknown.Exists(peer => peer.IsHeard) || unknown.Count > members.Count(member => member.NodeId is null)
+            : unknown.Exists(peer => peer.IsInContact) || unknown.Count > members.Count(member => member.NodeId is null)
                 ? $"the HTTP address of {PeerLookup.Describe(analysis, unknown[^1].Row.Id)} is unknown, and it may be "
                     + "blocking heartbeats; list all members in the configuration"
             : null;

@@ -37,9 +37,9 @@ public sealed record DiskSurvey(
         var shardnodes = view.Analysis.Snapshot.Members.Any(member => member.Reading?.Shardnodes?.Idcs.IsEmpty is false)
             ? await collector.DiskQueries.ListOfShardnodesAsync(ct)
             : [];
-        var isHeard = await collector.Services.CollectAsync(ct);
+        var areServicesRead = await collector.Services.CollectAsync(ct);
         var inventory = await collector.NormalDisks.ListDisksAsync(ScanShare.Urgent, _ => { }, ct);
-        if (shardnodes is null || !isHeard || inventory is not { IsComplete: true })
+        if (shardnodes is null || !areServicesRead || inventory is not { IsComplete: true })
         {
             return null;
         }

@@ -44,7 +44,7 @@ public sealed class ClusterAnalysis
         _found = new(() => IncidentFinder.Find(Diagnosis));
         _incidents = new(() =>
             LeadingIncident.AddSecondFault(
-                RequestIncidents.BridgeWaves(Diagnosis, LeadingIncident.Hold(Diagnosis, FoundIncidents))
+                RequestIncidents.KeepBetweenWaves(Diagnosis, LeadingIncident.Hold(Diagnosis, FoundIncidents))
             )
         );
         _paging = new(() => new Pager(Diagnosis, Sidecar, _found.Value, Incidents, Memory.Paging).Decide());
@@ -187,5 +187,6 @@ public sealed class ClusterAnalysis
 
     /// <summary>Whether clients can write, but slowly.</summary>
     public bool AreWritesSlow =>
-        Clients.Shown.Writes is { Answer: ClientCan.Yes, Obstacle: null } && Diagnosis.Holds(ConditionKind.ClientsSlow);
+        Clients.ForViews.Writes is { Answer: ClientCan.Yes, Obstacle: null }
+        && Diagnosis.Holds(ConditionKind.ClientsSlow);
 }

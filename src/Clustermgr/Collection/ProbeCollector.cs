@@ -167,7 +167,7 @@ public sealed class ProbeCollector(
     {
         var analysis = state.Analysis;
         var failures = (
-            Clients: analysis.Clients.Writes?.Obstacle is not null
+            Clients: analysis.Clients.ForAlerts.Writes?.Obstacle is not null
                 || analysis.Snapshot.Canaries.Any(canary => canary.Tries.Any(tries => tries.Put.IsInDoubt)),
             Members: analysis.Raft.AreHeartbeatsUnreliable(now)
                 || analysis.Snapshot.Members.Any(member => member is { Outcome: not null, Up: false })

@@ -87,7 +87,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             (_observedAt, _isRestarted) = (now, false);
             var (begun, since) = (isObserved ? minutes : 0, _gap?.To ?? DateTimeOffset.MinValue);
             var clients = analysis.Clients;
-            var (writes, reads) = clients.MayBeReplacingPods ? clients.Assumed : clients.Latest;
+            var (writes, reads) = clients.MayBeReplacingPods ? clients.ForInference : clients.ForIncidents;
             return
             [
                 .. Observe(_writes, writes, ofReads: false, UiMessages.ClientWrites),

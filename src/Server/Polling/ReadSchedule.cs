@@ -237,7 +237,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
 
         // This runs in the middle of a round. Only a cluster with a fault pays for deciding all conditions twice.
         var hasFault =
-            analysis.Clients.Writes?.IsLasting is true
+            analysis.Clients.ForAlerts.Writes?.IsLasting is true
             || DiskFacts
                 .Idcs(analysis.Storage.Statistics)
                 .Any(row => analysis.Storage.CountExpired(row.Type, row.Idc) > 0);

@@ -71,7 +71,7 @@ public sealed class CanaryVerdictTests
     }
 
     private static string Describe(ClusterSnapshot snapshot) =>
-        new ClusterAnalysis(snapshot).Clients.Writes!.Describe();
+        new ClusterAnalysis(snapshot).Clients.ForAlerts.Writes!.Describe();
 
     private static ClusterSnapshot WithCanaryWrites(ClusterSnapshot snapshot, string access, string writes) =>
         writes.Aggregate(snapshot with { Canaries = [new(access)] }, (before, write) =>

@@ -110,7 +110,9 @@ public sealed class ClientWritesTests
     {
         var leader = Leading().WithSpace(Live with { Readonly = 1 });
 
-        Assert.Null(Analyse(leader with { Blobnodes = leader.Blobnodes! with { Writable = null } }).Clients.Writes);
+        Assert.Null(
+            Analyse(leader with { Blobnodes = leader.Blobnodes! with { Writable = null } }).Clients.ForAlerts.Writes
+        );
     }
 
     [Theory]
@@ -174,7 +176,7 @@ public sealed class ClientWritesTests
             .WithProxies(proxies, _ => true)
             .WithProxies(proxies, proxy => live.Contains(proxy.Idc, StringComparison.Ordinal));
 
-        Assert.Equal(text, new ClusterAnalysis(snapshot).Clients.Writes!.Describe());
+        Assert.Equal(text, new ClusterAnalysis(snapshot).Clients.ForAlerts.Writes!.Describe());
     }
 
     /// <summary>clustermgr lists a dead proxy as live for up to three minutes. If the proxy is still listed after that,
@@ -196,7 +198,7 @@ public sealed class ClientWritesTests
                 .WithProxies(proxies, _ => true, Start.AddMinutes(minutes))
         );
 
-        Assert.Equal(text, analysis.Clients.Writes!.Describe());
+        Assert.Equal(text, analysis.Clients.ForAlerts.Writes!.Describe());
     }
 
     /// <summary>Proxies are probed directly, because clustermgr lists a dead proxy as live for up to three
@@ -220,7 +222,7 @@ public sealed class ClientWritesTests
             );
         }
 
-        Assert.Equal(text, new ClusterAnalysis(snapshot).Clients.Writes!.Describe());
+        Assert.Equal(text, new ClusterAnalysis(snapshot).Clients.ForAlerts.Writes!.Describe());
     }
 
     /// <summary>A decommissioned IDC is recognized by having no live blobnode either.</summary>
@@ -230,7 +232,7 @@ public sealed class ClientWritesTests
         ServiceInstance[] proxies = [new("PROXY", "http://10.3.0.1", "z0"), new("PROXY", "http://10.3.9.1", "old")];
         var snapshot = Of("a", "b", "c").Says(0, Leading()).WithProxies(proxies, proxy => proxy.Idc == "z0");
 
-        Assert.Equal("yes", new ClusterAnalysis(snapshot).Clients.Writes!.Describe());
+        Assert.Equal("yes", new ClusterAnalysis(snapshot).Clients.ForAlerts.Writes!.Describe());
     }
 
     /// <summary>Clients keep querying a removed member, because their member list is static.</summary>
@@ -263,7 +265,7 @@ public sealed class ClientWritesTests
             text,
             new ClusterAnalysis(
                 Analyse(WithoutSpace(withoutSpace, leader: 1)).Snapshot.ApplyQuorum(false)
-            ).Clients.Writes!.Describe()
+            ).Clients.ForAlerts.Writes!.Describe()
         );
 
     /// <summary>Members report no disks in a new cluster, and right after they have installed a raft
@@ -271,7 +273,7 @@ public sealed class ClientWritesTests
     [Fact]
     public void MemberThatReportsNoDisksIsIgnoredForTheWriteStatus()
     {
-        Assert.Null(Analyse(Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(3, 5, 1)).Clients.Writes);
+        Assert.Null(Analyse(Leader(1, 5, [1, 2, 3]), Follower(2, 5, 1), Follower(3, 5, 1)).Clients.ForAlerts.Writes);
         Assert.Equal(
             (ClientCan.Yes, "yes"),
             DescribeWrites(Leading(), Following(2), Full(Follower(3, 5, 1).WithSpace()))
@@ -336,7 +338,7 @@ public sealed class ClientWritesTests
         };
 
     private static (ClientCan Answer, string Text) DescribeWrites(params StatReading[] members) =>
-        Analyse(members).Clients.Writes is { } writes ? (writes.Answer, writes.Describe()) : default;
+        Analyse(members).Clients.ForAlerts.Writes is { } writes ? (writes.Answer, writes.Describe()) : default;
 
     private static ClusterAnalysis Analyse(params StatReading[] members) =>
         new ClusterAnalysis(

@@ -258,7 +258,7 @@ public sealed class ConditionsTests
                 .Says(0, Leader(1, 5, [1, 2, 3]), at: 60)
         );
 
-        Assert.Equal(ClientCan.Sometimes, analysis.Clients.Reads?.Answer);
+        Assert.Equal(ClientCan.Sometimes, analysis.Clients.ForAlerts.Reads?.Answer);
         Assert.Equal(
             "Only 1 of 3 voters answers; 2 are needed. b is not responding. c is not responding.",
             analysis.Diagnosis.Conditions.Single(condition => condition.Kind == ConditionKind.QuorumLost).Text

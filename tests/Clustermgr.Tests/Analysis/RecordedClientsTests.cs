@@ -92,7 +92,7 @@ public sealed class RecordedClientsTests
             }
             // The recording omits unchanged responses, so repeat the last response of each member.
             snapshot = last.Values.Aggregate(snapshot, (before, row) => ApplyRow(before, row with { At = at + 1 }));
-            var writes = new ClusterAnalysis(snapshot).Clients.Writes!;
+            var writes = new ClusterAnalysis(snapshot).Clients.ForAlerts.Writes!;
             var lacksProxy = writes.Obstacle == WriteObstacle.Proxies && writes.Where.Contains("z0");
             verdicts.Add((at + 1, lacksProxy ? (ClientCan.No, ClientCan.No) : (writes.Answer, ClientCan.Yes)));
         }

@@ -42,7 +42,7 @@ public sealed class RecordedWritesTests
                     : snapshot.Says(index, StatParser.Parse(Encoding.UTF8.GetBytes(body)).Result!, at);
             }
             snapshots.Add(snapshot);
-            var verdict = Track(snapshots).Clients.Writes!.Describe();
+            var verdict = Track(snapshots).Clients.ForAlerts.Writes!.Describe();
             if (verdicts.Count == 0 || verdicts[^1].Split(' ', 2)[1] != verdict)
             {
                 verdicts.Add($"{moment.Key:0} {verdict}");

@@ -39,9 +39,8 @@ public sealed class StorageConditionsTests
         var analysis = Stages.Analyze(snapshot, clients: stage =>
             stage with
             {
-                Writes = clients,
-                Reads = clients,
-                Latest = (clients, clients),
+                ForAlerts = (clients, clients),
+                ForIncidents = (clients, clients),
             }
         );
 

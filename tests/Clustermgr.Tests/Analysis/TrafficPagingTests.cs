@@ -132,11 +132,11 @@ public sealed class TrafficPagingTests(ITestOutputHelper output)
             var (now, before) = (Start.AddSeconds(at - TrafficTrace.Begin), verdict);
             access = access.Add(new(total, default, 0, 1) { HasSuccesses = true }, now, now);
             verdict = verdict.Advance(access.Window, traffic => traffic.Writes, snapshot with { At = now });
-            if (verdict.IsSustained && !before.IsSustained)
+            if (verdict.Alarm.IsRaised && !before.Alarm.IsRaised)
             {
                 periods.Add((at, trace.End));
             }
-            if (before.IsSustained && !verdict.IsSustained)
+            if (before.Alarm.IsRaised && !verdict.Alarm.IsRaised)
             {
                 periods[^1] = (periods[^1].Opened, at);
             }

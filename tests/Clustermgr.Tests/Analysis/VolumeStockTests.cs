@@ -44,7 +44,10 @@ public sealed class VolumeStockTests
             GetState(snapshot, "no_allocatable_volumes")
         );
         var canWrite = isAllocatable || status == 2;
-        Assert.Equal(canWrite ? ClientCan.Yes : ClientCan.No, new ClusterAnalysis(snapshot).Clients.Writes!.Answer);
+        Assert.Equal(
+            canWrite ? ClientCan.Yes : ClientCan.No,
+            new ClusterAnalysis(snapshot).Clients.ForAlerts.Writes!.Answer
+        );
     }
 
     [Theory]
@@ -98,7 +101,7 @@ public sealed class VolumeStockTests
             CodeModes = new([new(small, 0, 1000), new(large, 1001, long.MaxValue)]),
         };
 
-        Assert.Equal(expected, new ClusterAnalysis(snapshot).Clients.Writes!.Describe());
+        Assert.Equal(expected, new ClusterAnalysis(snapshot).Clients.ForAlerts.Writes!.Describe());
     }
 
     [Fact]

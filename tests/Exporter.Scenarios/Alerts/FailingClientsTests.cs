@@ -117,7 +117,7 @@ public sealed class FailingClientsTests
 
         Watch(5, "0:01 traffic 1; 2:00 process ACCESS stranded", (_, analysis) =>
         {
-            if (analysis.Clients.Shown.Writes?.Answer == ClientCan.No)
+            if (analysis.Clients.ForViews.Writes?.Answer == ClientCan.No)
             {
                 failing++;
                 Assert.DoesNotContain("succeed now", analysis.Evaluated().Verdict.Text, StringComparison.Ordinal);
@@ -212,7 +212,10 @@ public sealed class FailingClientsTests
 
         Assert.Contains("are shared", Assert.Single(analysis.Paging.Open).Advice, StringComparison.Ordinal);
         var total = analysis.Clients.Requests.Total;
-        Assert.Equal((ClientCan.No, 0, 0), (analysis.Clients.Writes?.Answer, total.Writes.All, total.Reads.All));
+        Assert.Equal(
+            (ClientCan.No, 0, 0),
+            (analysis.Clients.ForAlerts.Writes?.Answer, total.Writes.All, total.Reads.All)
+        );
     }
 
     [Fact]
@@ -245,7 +248,7 @@ public sealed class FailingClientsTests
     public void ClientsCanWriteAMinuteAfterALongOutageDespiteBackgroundErrors() =>
         Assert.Equal(
             ClientCan.Yes,
-            Watch(13, "0:00 noise 1; 0:30 failures 100; 11:45 failures 0").Clients.Writes?.Answer
+            Watch(13, "0:00 noise 1; 0:30 failures 100; 11:45 failures 0").Clients.ForAlerts.Writes?.Answer
         );
 
     [Theory]
@@ -327,7 +330,10 @@ public sealed class FailingClientsTests
         )[0];
         var pages = Play(5, "2:00 service ACCESS off").GetSentPages(Matrix.Rules);
 
-        Assert.Equal((ClientCan.No, VerdictKind.Findings), (report.Analysis.Clients.Writes?.Answer, report.Kind));
+        Assert.Equal(
+            (ClientCan.No, VerdictKind.Findings),
+            (report.Analysis.Clients.ForAlerts.Writes?.Answer, report.Kind)
+        );
         Assert.NotNull(report.Counts.GetWorst(onlyFiring: true));
         Assert.Equal(["AllClientsFail"], pages.Select(page => page.Alert).Distinct());
     }

@@ -124,7 +124,7 @@ public sealed class QuietFaultTests
     {
         var analysis = Play(at, steps, "refresh=300");
 
-        Assert.NotEqual(ClientCan.Yes, analysis.Clients.Shown.Writes?.Answer);
+        Assert.NotEqual(ClientCan.Yes, analysis.Clients.ForViews.Writes?.Answer);
         Assert.Equal(RemediationAction.StartBlobnodes, analysis.Incidents[0].Remediation[0].Action);
     }
 
@@ -137,8 +137,8 @@ public sealed class QuietFaultTests
         var analysis = Play("6:30", steps, watch: now => Assert.Empty(now.Paging.Open));
 
         Assert.Equal("connections_blocked", Assert.Single(analysis.Incidents).Cause.Name);
-        Assert.NotEqual(ClientCan.Yes, analysis.Clients.Shown.Writes?.Answer);
-        Assert.NotEqual(ClientCan.No, analysis.Clients.Shown.Writes?.Answer);
+        Assert.NotEqual(ClientCan.Yes, analysis.Clients.ForViews.Writes?.Answer);
+        Assert.NotEqual(ClientCan.No, analysis.Clients.ForViews.Writes?.Answer);
     }
 
     [Theory]

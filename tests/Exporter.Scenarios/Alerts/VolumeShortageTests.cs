@@ -67,7 +67,7 @@ public sealed class VolumeShortageTests
         var (analysis, paged) = Play("11:00", $"{Maintenance}; {Traffic}{steps}");
 
         Assert.Empty(paged);
-        Assert.Equal("at risk", $"{analysis.Clients.Writes!.Word}");
+        Assert.Equal("at risk", $"{analysis.Clients.ForAlerts.Writes!.Word}");
         Assert.Equal("Writes at risk: blobnode 10.1.0.1:8889 is down", analysis.Incidents[0].Title);
         Assert.True(analysis.Diagnosis.Holds(ConditionKind.NoIdleVolumes));
     }

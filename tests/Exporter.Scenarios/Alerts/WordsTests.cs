@@ -66,8 +66,8 @@ public sealed class WordsTests
         );
 
         var analysis = _seen[300];
-        Assert.Equal(ClientCan.Sometimes, analysis.Clients.Shown.Writes!.Answer);
-        Assert.StartsWith("recovered for now: ", analysis.Clients.Shown.Writes.Describe(), StringComparison.Ordinal);
+        Assert.Equal(ClientCan.Sometimes, analysis.Clients.ForViews.Writes!.Answer);
+        Assert.StartsWith("recovered for now: ", analysis.Clients.ForViews.Writes.Describe(), StringComparison.Ordinal);
         Assert.StartsWith("Requests have recovered", analysis.Incidents[0].Title, StringComparison.Ordinal);
         Assert.EndsWith(
             "If it returns: Restart clustermgr on 10.0.0.4:9998.",
@@ -100,7 +100,9 @@ public sealed class WordsTests
         Play(300, "0 traffic 10; 60 service PROXY off z2; 90 failures 50");
 
         Assert.All(
-            _seen.Values.SelectMany(analysis => new[] { analysis.Clients.Shown.Writes, analysis.Clients.Shown.Reads }),
+            _seen.Values.SelectMany(analysis =>
+                new[] { analysis.Clients.ForViews.Writes, analysis.Clients.ForViews.Reads }
+            ),
             answer =>
                 Assert.False(answer?.Describe().EndsWith(": ", StringComparison.Ordinal) is true, answer?.Describe())
         );
@@ -111,7 +113,7 @@ public sealed class WordsTests
     {
         Play(150, "0 traffic 10; 30 failures 100; 120 exporters resume");
 
-        Assert.DoesNotContain(_seen.Values.Select(analysis => $"{analysis.Clients.Shown.Writes?.Reason}"), reason =>
+        Assert.DoesNotContain(_seen.Values.Select(analysis => $"{analysis.Clients.ForViews.Writes?.Reason}"), reason =>
             reason.Contains("proxy", StringComparison.Ordinal)
         );
     }

@@ -90,7 +90,7 @@ public sealed class GapTests : ReportedSite
         {
             Run(5);
             var verdict = Report(TimeSpan.FromDays(1)).Clusters[0].Verdict;
-            states.AddRange(Exporter.Analysis.Clients.Shown.Writes is { Obstacle: null } ? [verdict] : []);
+            states.AddRange(Exporter.Analysis.Clients.ForViews.Writes is { Obstacle: null } ? [verdict] : []);
         }
 
         var later = Recorded

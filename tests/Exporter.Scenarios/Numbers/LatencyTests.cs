@@ -144,7 +144,7 @@ public sealed class LatencyTests
 
         Assert.Equal("hosts_slow", Assert.Single(analysis.Incidents).Cause.Name);
         Assert.Contains(("writes", "yes, but slow"), SummaryRows.List(analysis, []));
-        Assert.Equal(ClientCan.Yes, analysis.Clients.Shown.Writes!.Answer);
+        Assert.Equal(ClientCan.Yes, analysis.Clients.ForViews.Writes!.Answer);
         Assert.Empty(analysis.Paging.Open);
     }
 

@@ -277,7 +277,7 @@ public sealed class CanaryTests : IDisposable
         await _canary.TryAsync(Ct);
 
         Assert.Equal("it serves cluster 1, and not 7", Record.InconclusiveReason);
-        Assert.Null(_state.Analysis.Clients.Writes);
+        Assert.Null(_state.Analysis.Clients.ForAlerts.Writes);
     }
 
     [Fact]

@@ -161,7 +161,7 @@ public sealed class IncidentRecorderTests : IDisposable
                     {
                         At = DateTimeOffset.UnixEpoch.AddSeconds(second),
                     },
-                    clients: stage => stage with { Latest = (new(ClientCan.Yes, null, []), null) }
+                    clients: stage => stage with { ForIncidents = (new(ClientCan.Yes, null, []), null) }
                 )
             );
         }

@@ -13,6 +13,9 @@ public sealed class CachedReadsTests : SimulatedPolling
 
         Play($"service PROXY off {idc}", seconds);
 
-        Assert.Equal((answer, word), (Analysis.Clients.Reads!.Answer, $"{Analysis.Clients.Reads.Word}"));
+        Assert.Equal(
+            (answer, word),
+            (Analysis.Clients.ForAlerts.Reads!.Answer, $"{Analysis.Clients.ForAlerts.Reads.Word}")
+        );
     }
 }

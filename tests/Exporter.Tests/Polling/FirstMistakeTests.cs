@@ -26,7 +26,7 @@ public sealed class FirstMistakeTests : SimulatedPolling
             "Check the setup: too few members are listed, and none of them answers",
             seen[^1].Incidents[0].Title
         );
-        Assert.Null(seen[^1].Clients.Writes);
+        Assert.Null(seen[^1].Clients.ForAlerts.Writes);
         Assert.Equal(
             [("DiskBroken", false), ("MonitoringBlind", true)],
             input.GetSentPages(Matrix.Rules).Select(page => (page.Alert, page.To is null))

@@ -19,7 +19,7 @@ public sealed class UnseenFaultTests : SimulatedPolling
             Analysis.Diagnosis.FindHolding(ConditionKind.ConnectionsBlocked).Single().Text,
             StringComparison.Ordinal
         );
-        Assert.Null(Analysis.Clients.Shown.Writes);
+        Assert.Null(Analysis.Clients.ForViews.Writes);
         Assert.DoesNotMatch(@"clustermgr_clients_can_write\{.*\} 1", Polled.Page);
         Assert.Empty(Pages);
 
@@ -46,7 +46,7 @@ public sealed class UnseenFaultTests : SimulatedPolling
                 .Diagnosis.Holding.Where(held => held.Kind.Role != ConditionRole.Auxiliary)
                 .Select(held => held.Kind)
         );
-        Assert.Equal(ClientCan.Yes, Analysis.Clients.Shown.Writes?.Answer);
+        Assert.Equal(ClientCan.Yes, Analysis.Clients.ForViews.Writes?.Answer);
     }
 
     [Theory]

@@ -236,7 +236,7 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
         Assert.Equal(
             (ClientCan.No, WriteObstacle.CodeModes),
-            (Analysis.Clients.Writes?.Answer, Analysis.Clients.Writes?.Obstacle)
+            (Analysis.Clients.ForAlerts.Writes?.Answer, Analysis.Clients.ForAlerts.Writes?.Obstacle)
         );
     }
 }

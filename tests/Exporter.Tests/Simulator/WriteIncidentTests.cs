@@ -114,7 +114,7 @@ public sealed class WriteIncidentTests
         for (var second = 0; second <= seconds; second += 2)
         {
             if (
-                exporter.Analysis?.Clients.Writes?.Describe() is { } text
+                exporter.Analysis?.Clients.ForAlerts.Writes?.Describe() is { } text
                 && (verdicts.Count == 0 || verdicts[^1].Text != text)
             )
             {

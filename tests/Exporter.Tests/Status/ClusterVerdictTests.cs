@@ -122,8 +122,8 @@ public sealed class ClusterVerdictTests
                 Analysis = Stages.Analyze(unread.Snapshot, clients: stage =>
                     stage with
                     {
-                        Reads = unreadable,
-                        Latest = (stage.Writes, unreadable),
+                        ForAlerts = (stage.ForAlerts.Writes, unreadable),
+                        ForIncidents = (stage.ForAlerts.Writes, unreadable),
                     }
                 ),
             },
@@ -140,8 +140,8 @@ public sealed class ClusterVerdictTests
                 Analysis = Stages.Analyze(leaderless.Snapshot, clients: stage =>
                     stage with
                     {
-                        Writes = atRisk,
-                        Latest = (atRisk, null),
+                        ForAlerts = (atRisk, stage.ForAlerts.Reads),
+                        ForIncidents = (atRisk, null),
                     }
                 ),
             },

@@ -117,7 +117,7 @@ public sealed partial class OnCallPageTests
             levels += second is >= 300 and < 700 ? $"{VerdictText.GetLevel(status)}"[0] : "";
             Assert.False(
                 headline.StartsWith("No client can write", StringComparison.Ordinal)
-                    && status.Analysis.Clients.Shown.Writes?.Answer == ClientCan.Yes,
+                    && status.Analysis.Clients.ForViews.Writes?.Answer == ClientCan.Yes,
                 $"{second} s: {headline}"
             );
             Assert.False(second > 740 && status.IsOver, $"{second} s: {headline}");
@@ -168,7 +168,7 @@ public sealed partial class OnCallPageTests
         {
             var status = run.PlayUntil(second).Exporter.Page;
             Assert.False(
-                status.Analysis.Clients.Shown.Writes?.Answer is ClientCan.No or ClientCan.Sometimes
+                status.Analysis.Clients.ForViews.Writes?.Answer is ClientCan.No or ClientCan.Sometimes
                     && Regex.IsMatch(status.VerdictText, "^(recovered|no incident)"),
                 $"{second} s: {status.VerdictText}"
             );

@@ -140,7 +140,7 @@ internal static class Samples
                 stage with
                 {
                     WritesByMember = [new(WriteObstacle.Hosts, ["z1"]), new(null, []), null],
-                    Writes = new(ClientCan.Sometimes, WriteObstacle.Hosts, ["z1"]),
+                    ForAlerts = (new(ClientCan.Sometimes, WriteObstacle.Hosts, ["z1"]), stage.ForAlerts.Reads),
                 }
         );
     }

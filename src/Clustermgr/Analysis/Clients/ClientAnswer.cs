@@ -11,7 +11,7 @@ public sealed record ClientAnswer(ClientCan Answer, WriteObstacle? Obstacle, Imm
     /// <summary>The latest canary attempt; null if the result is inferred from statistics alone.</summary>
     public CanaryAttempt? Tried { get; init; }
 
-    /// <summary>When a canary request last succeeded; null if none has, or no canary is configured.</summary>
+    /// <summary>When a canary request last succeeded; null if no request has, or no canary is configured.</summary>
     public DateTimeOffset? LastWorkedAt { get; init; }
 
     public ImmutableArray<(string Name, string Error)> Failing { get; init; } = [];

@@ -6,13 +6,15 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Clients;
 
+/// <summary>Builds the answer to whether clients can write or read: from the members, then the canary, then real
+/// requests.</summary>
 internal static class ClientAnswers
 {
     /// <summary>Consecutive successful canary writes that outweigh one member that rejects clients. Many are needed
     /// because a client rarely picks that member.</summary>
     private const int WritesToDisproveMember = 12;
 
-    /// <summary>An access service caches a volume's location for this long. Only a proxy can renew it.</summary>
+    /// <summary>An access service caches a volume's location for this long. Only a proxy can renew the entry.</summary>
     private static readonly TimeSpan VolumeCacheLifetime = TimeSpan.FromMinutes(2);
 
     private static readonly ClientAnswer Works = new(ClientCan.Yes, null, []);
@@ -210,7 +212,7 @@ internal static class ClientAnswers
                 ?? FromVolumeStock(snapshot)
                 ?? (isSearching ? null : new(ClientCan.Yes, isQuorumLost ? WriteObstacle.NoQuorum : null, []));
         }
-        // A partitioned member loses the heartbeats that blobnodes send to it, so hosts intermittently expire on the
+        // A partitioned member loses the heartbeats that blobnodes send there, so hosts intermittently expire on the
         // other members too. Such an obstacle therefore counts as "sometimes".
         var first = isQuorumLost ? WriteObstacle.NoQuorum : refused.Min(member => member.Second!.Obstacle)!.Value;
         var affected = refused.Where(member => member.Second!.Obstacle == first);

@@ -32,9 +32,9 @@ public sealed record ClientLatency
             ? DurationText.FormatRough(watched)
             : DurationText.Format(ShownFor);
 
-    /// <summary>Returns the writes of the last minute, or of more if that takes it to 50, with their time on blobnodes.
-    /// Blobs is the number of blobs that the cluster has stored meanwhile; null if unknown, as after a pause: blobnodes
-    /// are read less often, so their counters lag behind the writes.</summary>
+    /// <summary>Returns the writes of the last minute, with their time on blobnodes. At low traffic, the period grows
+    /// until it has 50 writes. Blobs is the number of blobs that the cluster has stored meanwhile. Blobs is null after
+    /// a pause, because the counters of blobnodes are read less often, and lag behind the writes.</summary>
     internal (Histogram Writes, double? Blobs, int Minutes) GetNewestWrites(DateTimeOffset now)
     {
         var (writes, blobs, earlier, oldest) = (Histogram.Empty, (double?)0, (double?)0, now);

@@ -84,7 +84,7 @@ public sealed class ClientRequests
     /// <summary>The requests that were counted for this cluster since the exporter started.</summary>
     public Traffic Total { get; }
 
-    /// <summary>The same for deletions, which count toward no verdict.</summary>
+    /// <summary>The deletions since the exporter started. Deletions count toward no verdict.</summary>
     public RequestCount Deletions { get; }
 
     public ClientLatency Latency { get; }
@@ -103,14 +103,14 @@ public sealed class ClientRequests
             || Snapshot.Access.All.Any(access => access.Probes.Verdict is ProbeOutcome.Refused or ProbeOutcome.Hung)
         );
 
-    /// <summary>Never true for a sidecar that lists only the services of its own host: other hosts have
-    /// theirs.</summary>
+    /// <summary>Never true for a sidecar that lists only the services of its own host, because other hosts have
+    /// services too.</summary>
     public bool AreAllDead =>
         IsAnyDead
         && Snapshot.Access.All.All(access => Dead.Contains(access.Name))
         && !(Snapshot.Settings.Role is SidecarWithPeers && Snapshot.Access.All.All(access => access.Url.IsLoopback));
 
-    /// <summary>Whether the counters of a listed service are used, or will be once it answers.</summary>
+    /// <summary>Whether the counters of a listed service are used, or will be once the service answers.</summary>
     public bool CanMeasure =>
         Snapshot.Access.All.Any(access =>
             !access.IsCanary
@@ -149,8 +149,8 @@ public sealed class ClientRequests
             _ => access.IsShared ? AccessState.Shared : AccessState.Healthy,
         };
 
-    /// <summary>Whether all writes through this service fail, at least at times, while those through another one
-    /// work.</summary>
+    /// <summary>Whether all writes through this service fail, at least at times, while writes through another
+    /// service work.</summary>
     public bool FailsAllWrites(AccessRecord access) =>
         GetVerdicts(access).Writes is { Fails: true } writes
         && (
@@ -162,8 +162,8 @@ public sealed class ClientRequests
         )
         && Counted.Any(other => GetVerdicts(other).Writes.IsFresh);
 
-    /// <summary>Whether writes or reads fail through this service, while the other services together work. If those
-    /// fail too or are dead, one page covers all services.</summary>
+    /// <summary>Whether writes or reads fail through this service, while the other services together work. If the
+    /// others fail too or are dead, one page covers all services.</summary>
     public bool FailsAlone(AccessRecord access)
     {
         if (Counted.All(other => other.Name == access.Name))
@@ -175,7 +175,7 @@ public sealed class ClientRequests
             || (reads.Fails && DoOthersWork(access, traffic => Classify(traffic).AnsweredReads));
     }
 
-    /// <summary>Null if none of the requests has failed, or if they may be those of another cluster.</summary>
+    /// <summary>Null if no request has failed, or if the requests may be those of another cluster.</summary>
     internal int? GetFailedPercent(RequestCount count) =>
         count is { Failed: > 0, FailedShare: { } share } && !Counted.Any(access => access.IsShared)
             ? Math.Clamp((int)Math.Round(100 * share), 1, share < 1 ? 99 : 100)
@@ -212,7 +212,7 @@ public sealed class ClientRequests
         var readings = Measured
             .SelectMany(access => access.Window.Samples.Where(sample => access.Window.NewestAt - sample.At <= longest))
             .ToLookup(sample => sample.At, sample => (Select(sample.Traffic), sample.Length));
-        // A reading that lacks a service is no limit: its share can be too high or too low.
+        // If a reading lacks a service, its share can be too high or too low, and cannot serve as a limit.
         return readings.All(reading => reading.Count() == Measured.Length)
             ? Math.Clamp(share, readings.Min(CombineShares) ?? 0, readings.Max(CombineShares) ?? 1)
             : share;
@@ -221,13 +221,13 @@ public sealed class ClientRequests
     }
 
     /// <summary>Returns when writes or reads last began and ceased to fail, through all services or one of them; null
-    /// unless they still count as failing.</summary>
+    /// unless the requests still count as failing.</summary>
     public (DateTimeOffset From, DateTimeOffset To)? FindFailure(bool ofReads)
     {
         var failing = Counted
             .Select(access => (access.Window, Verdicts: GetVerdicts(access)))
             .Append((Window, Verdicts: (Writes, Reads)))
-            .Where(source => (ofReads ? source.Verdicts.Reads : source.Verdicts.Writes).Latest.Fails)
+            .Where(source => (ofReads ? source.Verdicts.Reads : source.Verdicts.Writes).ForIncidents.Fails)
             .Select(source =>
                 source.Window.FindLastFailure(
                     traffic => ofReads ? Classify(traffic).AnsweredReads : traffic.Writes,

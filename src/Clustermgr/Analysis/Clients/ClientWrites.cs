@@ -124,8 +124,8 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
 
     private static ClientWrites Cannot(WriteObstacle obstacle) => new(obstacle, []);
 
-    /// <summary>A cluster that is read-only on purpose needs no space, but it needs its hosts. A full one reports no
-    /// writable space anyway, so it lacks hosts only if it would with room: by their heartbeats.</summary>
+    /// <summary>A cluster that is read-only on purpose needs no space, but needs its hosts. A full cluster reports
+    /// no writable space anyway, so the heartbeats decide whether hosts are missing.</summary>
     private static bool LacksHosts(DiskAnalysis analysis, SpaceReading space)
     {
         var expired = analysis
@@ -140,7 +140,7 @@ public sealed record ClientWrites(WriteObstacle? Obstacle, ImmutableArray<string
     private static bool IsFull(IdcReading idc) =>
         idc is { Available: > 0, ChunksFree: { } free, Chunks: { } chunks } && free < chunks * FullBelow;
 
-    /// <summary>The IDCs with expired disks; if there are none, those with read-only or failed disks.</summary>
+    /// <summary>The IDCs with expired disks. Without such an IDC, the IDCs with read-only or failed disks.</summary>
     private static ImmutableArray<string> FindIdcsWithoutHosts(DiskAnalysis analysis, SpaceReading space)
     {
         var expired = space.Idcs.Where(idc => analysis.CountUnusable(idc) > 0).ToList();

@@ -8,14 +8,13 @@ public enum WriteObstacle
     /// <summary>A hung member blocks heartbeats, so clustermgr considers running hosts dead.</summary>
     Hangs,
 
-    /// <summary>A member's host is unreachable. Heartbeats block on it, so running hosts are considered dead.</summary>
+    /// <summary>A member's host is unreachable. Heartbeats to that host block, so running hosts are considered dead.</summary>
     Vanished,
 
     /// <summary>A member is partitioned from the other members, and considers all disks expired.</summary>
     CutOff,
 
-    /// <summary>A removed member is still running. It receives no heartbeats, and considers all disks
-    /// expired.</summary>
+    /// <summary>A removed member is still running, receives no heartbeats, and considers all disks expired.</summary>
     Removed,
 
     /// <summary>An IDC has fewer live hosts than an erasure-coded stripe needs there.</summary>

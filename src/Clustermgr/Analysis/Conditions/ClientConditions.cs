@@ -19,7 +19,7 @@ internal static class ClientConditions
 
     public static Condition FindNoBlobnodeAnswers(ClientAnalysis analysis) =>
         ConditionKind.NoBlobnodeAnswers.Decide(
-            analysis.Latest.Writes is null && analysis.Services.FindSilentBlobnodes().Count > 0,
+            analysis.ForIncidents.Writes is null && analysis.Services.FindSilentBlobnodes().Count > 0,
             () => ["No blobnode answers the exporter, so it is unknown whether clients can write."]
         );
 
@@ -57,15 +57,15 @@ internal static class ClientConditions
             FindFailing(
                 ConditionKind.CanaryCannotWrite,
                 tries => tries.Put,
-                analysis.Assumed.Writes,
-                analysis.Writes,
+                analysis.ForInference.Writes,
+                analysis.ForAlerts.Writes,
                 "Writes"
             ),
             FindFailing(
                 ConditionKind.ClientsCannotRead,
                 tries => tries.Get,
-                analysis.Assumed.Reads,
-                analysis.Reads,
+                analysis.ForInference.Reads,
+                analysis.ForAlerts.Reads,
                 "Reads"
             ),
             FindFailingRequests(
@@ -149,7 +149,7 @@ internal static class ClientConditions
                 isKnown: verdict.Answer is not null
                     || !analysis.Requests.CanMeasure
                     || snapshot.CanaryTries.Any(tries => get(tries).IsFailing is false)
-                    || analysis.Assumed.Writes is { IsOnPurpose: true },
+                    || analysis.ForInference.Writes is { IsOnPurpose: true },
                 () => [$"{requests} of clients fail."]
             );
     }
@@ -167,7 +167,7 @@ internal static class ClientConditions
     {
         bool? isLasting = writes switch
         {
-            _ when analysis.Writes?.Obstacle == WriteObstacle.CodeModes => true,
+            _ when analysis.ForAlerts.Writes?.Obstacle == WriteObstacle.CodeModes => true,
             not null => writes.IsLasting,
             null => member.Up && analysis.Raft.Leader is { Up: true } ? false : null,
         };
@@ -182,8 +182,8 @@ internal static class ClientConditions
     private static Condition FindCannotWrite(ClientAnalysis analysis)
     {
         // Without a leader, it is unknown whether any volumes can still be allocated.
-        var writes = analysis.Writes;
-        var isMeasured = analysis.Assumed.Writes is { Failing.IsEmpty: false } || KeepsFailing(analysis, writes);
+        var writes = analysis.ForAlerts.Writes;
+        var isMeasured = analysis.ForInference.Writes is { Failing.IsEmpty: false } || KeepsFailing(analysis, writes);
         if (analysis.Raft.Leader is not { Up: true } && !isMeasured)
         {
             return ConditionKind.ClientsCannotWrite.Unknown;
@@ -205,7 +205,10 @@ internal static class ClientConditions
     /// member that rejects clients, or a partitioned member accepts clients between two refreshes.</summary>
     private static bool MayFailAgain(ClientAnalysis analysis) =>
         analysis.Snapshot.CanaryTries.Any(canary => canary.Put.IsFailing is null)
-        || (analysis.Writes?.Tried is not null && analysis.WritesByMember.Any(writes => writes is { CanWrite: false }))
+        || (
+            analysis.ForAlerts.Writes?.Tried is not null
+            && analysis.WritesByMember.Any(writes => writes is { CanWrite: false })
+        )
         || !analysis.Raft.Partitioned.IsEmpty;
 
     private static IEnumerable<string> DescribeFailing(ClientAnswer answer, string requests) =>

@@ -42,12 +42,13 @@ internal static class IdleVolumeShortage
 
     /// <summary>clustermgr takes up to five minutes to count a host that has returned.</summary>
     private static bool IsHostAway(ClientAnalysis clients) =>
-        clients.Services.FindFailedBlobnodes().Any() || clients.Writes?.Obstacle == WriteObstacle.Returning;
+        clients.Services.FindFailedBlobnodes().Any() || clients.ForAlerts.Writes?.Obstacle == WriteObstacle.Returning;
 
     /// <summary>The successes of a shared access service may be another cluster's, and say nothing about an exhausted
     /// code mode.</summary>
     private static bool DoWritesSucceed(ClientAnalysis clients) =>
-        clients.Writes is { Answer: ClientCan.Yes, Obstacle: null or WriteObstacle.Volumes or WriteObstacle.Returning }
+        clients.ForAlerts.Writes
+            is { Answer: ClientCan.Yes, Obstacle: null or WriteObstacle.Volumes or WriteObstacle.Returning }
         && clients.Requests.Writes.IsFresh
         && clients.Requests.Measured.Any(access => clients.Requests.GetVerdicts(access).Writes.IsFresh)
         && clients.WritesByMember.All(writes => writes?.Obstacle is null or WriteObstacle.Volumes)

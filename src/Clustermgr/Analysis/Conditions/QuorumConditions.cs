@@ -259,7 +259,7 @@ internal static class QuorumConditions
             : (analysis.Members.Count(member => member.IsPresent), analysis.Members.Length);
 
     private static IEnumerable<string> DescribeImpact(ClientAnalysis analysis) =>
-        analysis.Reads is { Answer: not ClientCan.Yes }
+        analysis.ForAlerts.Reads is { Answer: not ClientCan.Yes }
             ? []
             : ["Reads work while the blobnodes keep running; writes stop within six minutes of the loss."];
 
@@ -281,7 +281,7 @@ internal static class QuorumConditions
             // Name unpolled peers only if all down members have a known id: otherwise they may be the same nodes.
             .. peers
                 .Where(peer =>
-                    peer is { IsVoter: true, IsHeard: false, Member: null }
+                    peer is { IsVoter: true, IsInContact: false, Member: null }
                     && down.All(member => member.Record.NodeId is not null)
                 )
                 .Select(peer => $"Node {peer.Row.Id} ({peer.Row.Host}) is not responding."),

@@ -26,7 +26,7 @@ internal static class VolumeConditions
     {
         var (snapshot, risk) = (analysis.Snapshot, volumes.Risk);
         var areWritesThreatened =
-            analysis.Writes
+            analysis.ForAlerts.Writes
                 is { Obstacle: WriteObstacle.Hosts or WriteObstacle.CodeModes }
                     or { Obstacle: WriteObstacle.Volumes, Answer: not ClientCan.Yes }
             || (

@@ -181,7 +181,7 @@ internal static class HostCauses
 
     /// <summary>After hosts recover, members reject clients until their next five-minute statistics refresh.</summary>
     public static IEnumerable<Fault> FindReturningHosts(ConditionAnalysis analysis) =>
-        analysis.Clients.Writes?.Obstacle == WriteObstacle.Returning
+        analysis.Clients.ForAlerts.Writes?.Obstacle == WriteObstacle.Returning
             ? [OfSilentBlobnodes(analysis) ?? StaleMembers.Advise(analysis)]
             : [];
 

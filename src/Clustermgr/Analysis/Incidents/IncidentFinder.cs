@@ -49,12 +49,16 @@ public static class IncidentFinder
     internal static ImmutableArray<Incident> Find(ConditionAnalysis analysis, bool blames = true)
     {
         var left = analysis.Holding.ToList();
-        if (left.Count == 0 && analysis.Clients.Writes?.Obstacle is null && analysis.Clients.Reads?.Obstacle is null)
+        if (
+            left.Count == 0
+            && analysis.Clients.ForAlerts.Writes?.Obstacle is null
+            && analysis.Clients.ForAlerts.Reads?.Obstacle is null
+        )
         {
             return [];
         }
         var found = new List<Incident>();
-        var (writes, reads) = blames ? (analysis.Clients.Writes, analysis.Clients.Reads) : default;
+        var (writes, reads) = blames ? analysis.Clients.ForAlerts : default;
         foreach (var cause in Causes.All)
         {
             foreach (var fault in cause.Find(analysis))
@@ -74,10 +78,9 @@ public static class IncidentFinder
                 {
                     continue;
                 }
-                var blamed = (
-                    writes is null ? null : analysis.Clients.Blamed.Writes,
-                    cause.CanFailReads ? analysis.Clients.Blamed.Reads : null
-                );
+                // While the cause holds, a good reading may be chance, so the title gives no all-clear.
+                var titled = analysis.Clients.HaveRecovered ? analysis.Clients.ForIncidents : analysis.Clients.ForViews;
+                var blamed = (writes is null ? null : titled.Writes, cause.CanFailReads ? titled.Reads : null);
                 found.Add(Create(analysis, cause, fault, explained, failsClients ? blamed : null));
                 left.RemoveAll(explained.Contains);
                 if (failsClients)
@@ -140,7 +143,7 @@ public static class IncidentFinder
     /// <summary>The incident of clients that fail while no cause is blamed, as just after a member has recovered.
     /// </summary>
     public static Incident CreateUnexplained(ConditionAnalysis analysis) =>
-        Create(analysis, Cause.Unknown.Rows.Single(), new(Messages.NoCauseFound), [], analysis.Clients.Latest);
+        Create(analysis, Cause.Unknown.Rows.Single(), new(Messages.NoCauseFound), [], analysis.Clients.ForIncidents);
 
     private static bool Explains(CauseRow cause, ClientAnswer? answer) =>
         answer?.Obstacle is { } obstacle && cause.Obstacles.Contains(obstacle);
@@ -262,7 +265,10 @@ public static class IncidentFinder
 
     private static Incident CreateOfClients(ConditionAnalysis analysis, ClientAnswer? writes, ClientAnswer? reads)
     {
-        var (impact, impactText) = DescribeImpact(analysis.Clients.Latest.Writes, analysis.Clients.Latest.Reads);
+        var (impact, impactText) = DescribeImpact(
+            analysis.Clients.ForIncidents.Writes,
+            analysis.Clients.ForIncidents.Reads
+        );
         var why = (writes?.Obstacle is null ? reads : writes)!.Reason;
         return new(
             Cause.ClientsHurt,

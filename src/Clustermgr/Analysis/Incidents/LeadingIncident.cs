@@ -43,7 +43,7 @@ internal static class LeadingIncident
         }
 
         // The cause is no longer found, but client requests still fail, or a member responds only now and then.
-        var clientsFail = analysis.Clients.Latest.Writes?.Obstacle is not null && remaining.Count > 0;
+        var clientsFail = analysis.Clients.ForIncidents.Writes?.Obstacle is not null && remaining.Count > 0;
         var impactFalls = past.IsUrgent && found.All(incident => incident.Impact > past.Impact);
         var mayRelapse = analysis.Raft.Members.Any(member => member.Record.Latency.IsUnsteady);
         var waiting = past with

@@ -128,7 +128,9 @@ internal static class MemberCauses
                 condition.Kind == ConditionKind.NoLeader
                     ? Leads(analysis.Raft, member)
                     : condition.Kind == ConditionKind.MemberDown
-                        || analysis.Clients.Writes is { Obstacle: WriteObstacle.Hangs } or { IsUnexplained: true },
+                        || analysis.Clients.ForAlerts.Writes
+                            is { Obstacle: WriteObstacle.Hangs }
+                                or { IsUnexplained: true },
         };
 
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>
@@ -240,7 +242,7 @@ internal static class MemberCauses
                 Members = names,
                 CanCause = condition =>
                     condition.Kind == ConditionKind.MemberUncounted
-                    || analysis.Clients.Writes?.Obstacle == WriteObstacle.Uncounted,
+                    || analysis.Clients.ForAlerts.Writes?.Obstacle == WriteObstacle.Uncounted,
             },
         ];
     }
@@ -312,7 +314,7 @@ internal static class MemberCauses
             Leads(analysis.Raft, member)
             || !CanElect(analysis.Raft)
             || (
-                analysis.Clients.Writes?.Obstacle == WriteObstacle.Hangs
+                analysis.Clients.ForAlerts.Writes?.Obstacle == WriteObstacle.Hangs
                 && !analysis.Raft.Members.Any(other => other.IsHung)
             )
         );

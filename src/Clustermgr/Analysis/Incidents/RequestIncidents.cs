@@ -26,7 +26,10 @@ internal static class RequestIncidents
         {
             return found;
         }
-        var (_, impact) = IncidentFinder.DescribeImpact(analysis.Clients.Latest.Writes, analysis.Clients.Latest.Reads);
+        var (_, impact) = IncidentFinder.DescribeImpact(
+            analysis.Clients.ForIncidents.Writes,
+            analysis.Clients.ForIncidents.Reads
+        );
         var ended = new Incident(
             past.Cause,
             past.Subjects,
@@ -53,10 +56,10 @@ internal static class RequestIncidents
     }
 
     /// <summary>Keeps an incident on display between two waves of failures. The history does not record it.</summary>
-    public static ImmutableArray<Incident> BridgeWaves(ConditionAnalysis analysis, ImmutableArray<Incident> found)
+    public static ImmutableArray<Incident> KeepBetweenWaves(ConditionAnalysis analysis, ImmutableArray<Incident> found)
     {
-        var (writes, reads) = analysis.Clients.Shown;
-        if (found.Any(incident => incident.FailsClients) || (writes, reads) == analysis.Clients.Latest)
+        var (writes, reads) = analysis.Clients.ForViews;
+        if (found.Any(incident => incident.FailsClients) || (writes, reads) == analysis.Clients.ForIncidents)
         {
             return found;
         }

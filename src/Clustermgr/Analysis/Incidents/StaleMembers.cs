@@ -24,7 +24,7 @@ internal static class StaleMembers
             || analysis.Services.HasBlobnodeReturned(AfterReturn);
         if (
             !hasReturned
-            || analysis.Clients.Shown.Writes?.Answer is null or ClientCan.Yes
+            || analysis.Clients.ForViews.Writes?.Answer is null or ClientCan.Yes
             || !AreAllDisksServed(analysis.Services)
         )
         {

@@ -31,12 +31,12 @@ internal static class StorageCauses
             : [];
 
     public static IEnumerable<Fault> FindHungKafka(ConditionAnalysis analysis) =>
-        analysis.Clients is { Writes.IsUnexplained: true, DoesKafkaBlockProxies: true }
+        analysis.Clients is { ForAlerts.Writes.IsUnexplained: true, DoesKafkaBlockProxies: true }
             ? [new(Messages.KafkaBlocksProxies, new RemediationStep(RemediationAction.StartKafka) { MayBeHung = true })]
             : [];
 
     public static IEnumerable<Fault> FindFullDisks(ConditionAnalysis analysis) =>
-        analysis.Clients.Writes switch
+        analysis.Clients.ForAlerts.Writes switch
         {
             { Obstacle: WriteObstacle.Space } =>
             [
@@ -88,7 +88,10 @@ internal static class StorageCauses
     public static IEnumerable<Fault> FindUnexplained(ConditionAnalysis analysis)
     {
         var snapshot = analysis.Snapshot;
-        if (analysis.Clients.Writes is { IsUnexplained: true } && HostCauses.OfSilentBlobnodes(analysis) is { } all)
+        if (
+            analysis.Clients.ForAlerts.Writes is { IsUnexplained: true }
+            && HostCauses.OfSilentBlobnodes(analysis) is { } all
+        )
         {
             return [all];
         }
@@ -106,8 +109,8 @@ internal static class StorageCauses
                 let own = requests.GetVerdicts(access)
                 where !analysis.Raft.AreHeartbeatsUnreliable(snapshot.At)
                 where
-                    (own.Writes.FailsNow && (own.Writes.Fails || requests.Writes.Fails))
-                    || (own.Reads.FailsNow && (own.Reads.Fails || requests.Reads.Fails))
+                    (own.Writes.Alarm.FailsNow && (own.Writes.Fails || requests.Writes.Fails))
+                    || (own.Reads.Alarm.FailsNow && (own.Reads.Fails || requests.Reads.Fails))
                 select access.Name
             ),
         ];
@@ -125,7 +128,8 @@ internal static class StorageCauses
     /// <summary>Clients write to the volumes that the proxies hold, so a lack of volumes is a cause only once writes
     /// fail.</summary>
     public static IEnumerable<Fault> FindNoVolumes(ConditionAnalysis analysis) =>
-        analysis.Holds(ConditionKind.NoAllocatableVolumes) && analysis.Clients.Writes is { IsUnexplained: true }
+        analysis.Holds(ConditionKind.NoAllocatableVolumes)
+        && analysis.Clients.ForAlerts.Writes is { IsUnexplained: true }
             ? FindUnexplained(analysis)
                 .Select(fault =>
                     OfFullIdcs(analysis)
@@ -151,7 +155,8 @@ internal static class StorageCauses
         {
             fault ??= new(Messages.NoVolumeAllocatable, new RemediationStep(RemediationAction.CheckVolumes));
         }
-        var haveRunOut = analysis.Clients.Writes?.Obstacle is WriteObstacle.NoVolume or WriteObstacle.CodeModes;
+        var haveRunOut =
+            analysis.Clients.ForAlerts.Writes?.Obstacle is WriteObstacle.NoVolume or WriteObstacle.CodeModes;
         return fault is null
             ? []
             :
@@ -183,7 +188,7 @@ internal static class StorageCauses
     /// still count as failing until they have succeeded several times.</summary>
     private static ImmutableArray<string> GetFailing(ConditionAnalysis analysis)
     {
-        var isUnexplained = analysis.Clients.Writes is { IsUnexplained: true };
+        var isUnexplained = analysis.Clients.ForAlerts.Writes is { IsUnexplained: true };
         return
         [
             .. analysis

@@ -31,7 +31,7 @@ public sealed record PeerView(PeerReading Row, bool IsLeader, MemberRecord? Memb
 
     /// <summary>Whether the leader currently receives responses from the peer. A dead peer stays active for some
     /// seconds. A peer that never started is also reported as active, so it must have replicated something.</summary>
-    public bool IsHeard => IsLeader || Row is { Active: true } and not { State: PeerState.Probe, Match: null or 0 };
+    public bool IsInContact => IsLeader || Row is { Active: true } and not { State: PeerState.Probe, Match: null or 0 };
 
     /// <summary>Whether the peer is active, replicating and caught up, and (if polled) follows the leader. Null if the
     /// peer is not polled and its activity is not known yet.</summary>

@@ -90,8 +90,9 @@ internal sealed class ClientPages(
 
     private PageCandidate? FindInRequests(RequestVerdict verdict, ConditionKind needs)
     {
-        var isOneOff = analysis.Memory.IsOneOffCheck;
-        if (!verdict.FailsNow || !(verdict.IsSustained || (verdict.Fails && isOneOff)))
+        var (alarm, isOneOff) = (verdict.Alarm, analysis.Memory.IsOneOffCheck);
+        // A one-off check cannot wait to tell a burst from a fault.
+        if (!alarm.Pages && !(isOneOff && alarm.FailsNow && verdict.Fails))
         {
             return null;
         }
@@ -99,12 +100,10 @@ internal sealed class ClientPages(
         {
             IsAboutReads = needs == ConditionKind.ReadRequestsFail,
         };
-        var since = verdict.SustainedSince < before.ExplainedUntil ? before.ExplainedUntil : verdict.SustainedSince;
-        return sign.HeldBy(PageHold.OnlyABurst, !isOneOff && !verdict.ExceedsBurst(before.ExplainedUntil))
-            .Outlasting(
-                PageHold.ImpactSettles,
-                verdict.KeepsFailing(entirely: sign.Key.Kind == PageKind.AllClientsFail)
-            )
+        var share = sign.Key.Kind == PageKind.AllClientsFail ? RequestVerdict.NearlyAll : alarm.FailingShare;
+        var since = alarm.RaisedAt < before.ExplainedUntil ? before.ExplainedUntil : alarm.RaisedAt;
+        return sign.HeldBy(PageHold.OnlyABurst, !isOneOff && !alarm.ExceedsBurst(before.ExplainedUntil))
+            .Outlasting(PageHold.ImpactSettles, alarm.FailsSteadily(share))
             .Outlasting(PageHold.CauseHasPaged, analysis.Snapshot.At - since >= PageHold.Postponement);
     }
 
@@ -115,7 +114,7 @@ internal sealed class ClientPages(
             .ToList();
         if (
             failing.Count == 0
-            || Clients.Assumed is not (({ Failing.IsEmpty: false }, _) or (_, { Failing.IsEmpty: false }))
+            || Clients.ForInference is not (({ Failing.IsEmpty: false }, _) or (_, { Failing.IsEmpty: false }))
         )
         {
             return null;
@@ -136,7 +135,7 @@ internal sealed class ClientPages(
         // A partitioned member accepts clients between two refreshes.
         var isPartitioned = !analysis.Raft.Partitioned.IsEmpty;
         var fails =
-            (analysis.Holds(ConditionKind.ClientsCannotWrite) && Clients.Assumed.Writes?.IsLasting is true)
+            (analysis.Holds(ConditionKind.ClientsCannotWrite) && Clients.ForInference.Writes?.IsLasting is true)
             || analysis.Holds(ConditionKind.ClientTurnedAway)
             || (
                 isPartitioned
@@ -168,8 +167,8 @@ internal sealed class ClientPages(
         {
             details = ["The access services are shared, so another cluster may be failing instead.", .. details];
         }
-        var (impact, _) = IncidentFinder.DescribeImpact(Clients.Writes, Clients.Reads);
-        var (impactNow, textNow) = IncidentFinder.DescribeImpact(Clients.Shown.Writes, Clients.Shown.Reads);
+        var (impact, _) = IncidentFinder.DescribeImpact(Clients.ForAlerts.Writes, Clients.ForAlerts.Reads);
+        var (impactNow, textNow) = IncidentFinder.DescribeImpact(Clients.ForViews.Writes, Clients.ForViews.Reads);
         var text = impactNow == Impact.None ? "Client requests have been failing" : $"{textNow}";
         var kind = impact == Impact.AllClients ? PageKind.AllClientsFail : PageKind.SomeClientsFail;
         return new(new(kind, subject), trigger, cause, needs)

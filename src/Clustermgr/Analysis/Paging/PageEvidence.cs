@@ -71,7 +71,7 @@ internal sealed class PageEvidence(
 
     /// <summary>Whether clients are known to write without an obstacle.</summary>
     public bool AreWritesClear =>
-        analysis.Clients.Writes?.Obstacle is null && AreKnown(ConditionKind.CanaryCannotWrite);
+        analysis.Clients.ForAlerts.Writes?.Obstacle is null && AreKnown(ConditionKind.CanaryCannotWrite);
 
     /// <summary>Whether the end of a page's fault is still to come, although the fault is not found now.</summary>
     public bool IsPaused(Page page)
@@ -89,22 +89,25 @@ internal sealed class PageEvidence(
         if (access is not null)
         {
             return verdicts.Any(verdict =>
-                verdict.Recent.All > 0 && (verdict.IsSustained || verdict.Answer != ClientCan.Yes)
+                verdict.Recent.All > 0 && (verdict.Alarm.IsRaised || verdict.Answer != ClientCan.Yes)
             );
         }
         if (page.Key.IsAboutImpact)
         {
-            return verdicts.Any(verdict => verdict is { MayBeSustained: true, Recent.All: > 0 });
+            // A new process cannot tell yet whether the failures are more than a burst.
+            return verdicts.Any(verdict =>
+                verdict.Recent.All > 0 && verdict is { Alarm.IsRaised: true } or { Fails: true, Alarm.IsStarting: true }
+            );
         }
         // A process is back only when clustermgr counts the hosts again, which can take five minutes.
         var isReturning =
-            analysis.Clients.Writes is { Obstacle: WriteObstacle.Returning } writes
+            analysis.Clients.ForAlerts.Writes is { Obstacle: WriteObstacle.Returning } writes
             && (analysis.Clients.IsFailureInferred || !writes.Failing.IsEmpty);
         var isCauseLeft =
             incidents.Any(incident => incident.Cause == page.Cause)
             || (page.Key.Kind == PageKind.HostsDown && FailingShards.HasJustFailed(analysis.Storage, page.Key.Host));
         return (isReturning && page.Scope is not null && !before.IsImpactOpen)
-            || (verdicts.Any(verdict => verdict.IsSustained) && isCauseLeft);
+            || (verdicts.Any(verdict => verdict.Alarm.IsRaised) && isCauseLeft);
     }
 
     /// <summary>Whether the end of a page's fault would be seen. Only a page about requests needs successful

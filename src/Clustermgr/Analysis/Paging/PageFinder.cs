@@ -117,7 +117,7 @@ internal sealed class PageFinder(
     /// that could block them pages. One dead blobnode cannot, unless its IDC has no spare host. A cluster whose members
     /// are all read-only is so on purpose.</summary>
     private IEnumerable<PageCandidate> FindSecondCauses() =>
-        from incident in before.IsOutageOpen && analysis.Clients.Writes?.Obstacle is not null ? incidents : []
+        from incident in before.IsOutageOpen && analysis.Clients.ForAlerts.Writes?.Obstacle is not null ? incidents : []
         where !incident.FailsClients && incident.CanExplain(ConditionKind.ClientsCannotWrite)
         where !(analysis.Snapshot.IsReadOnly && incident.CanExplain(ConditionKind.ReadOnlyMember))
         where

@@ -174,7 +174,7 @@ internal static class MemberCommand
 
     private static string DescribeHealth(ClusterAnalysis analysis, ulong id) =>
         PeerLookup.Find(analysis, id) is not { } peer ? "which the leader does not list"
-        : !peer.IsHeard ? "which the leader has no contact with"
+        : !peer.IsInContact ? "which the leader has no contact with"
         : peer.Row.Learner is true ? "a learner"
         : PeerLookup.CountHealthy(analysis, [peer]) == 1 ? "a healthy voter"
         : "which is lagging or not responding";

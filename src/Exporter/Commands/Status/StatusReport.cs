@@ -96,7 +96,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     /// many for background errors.</summary>
     public StatusReport CheckSample() =>
         Analysis.Clients
-            is { Shown.Writes: { Answer: ClientCan.Yes, Obstacle: null }, Requests.Writes.Recent: var writes }
+            is { ForViews.Writes: { Answer: ClientCan.Yes, Obstacle: null }, Requests.Writes.Recent: var writes }
         && writes is { Failed: > 0, Succeeded: 0 } or { Failed: >= 3, FailedShare: >= 0.2 }
             ? WithDoubt(
                 writes.Succeeded == 0
@@ -132,11 +132,19 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
     {
         var clients = Analysis.Clients;
         var isAssumed =
-            clients is { Writes: { Answer: ClientCan.Yes, Obstacle: null }, Requests.Writes.IsFresh: false };
+            clients is { ForAlerts.Writes: { Answer: ClientCan.Yes, Obstacle: null }, Requests.Writes.IsFresh: false };
         return this with
         {
             Status = isAssumed
-                ? new(new ClusterAnalysis(clients with { Writes = null, Latest = (null, clients.Latest.Reads) }))
+                ? new(
+                    new ClusterAnalysis(
+                        clients with
+                        {
+                            ForAlerts = (null, clients.ForAlerts.Reads),
+                            ForIncidents = (null, clients.ForIncidents.Reads),
+                        }
+                    )
+                )
                 : Status,
             Doubt = doubt,
             Notes = Notes.Add($"{doubt}; {advice}"),

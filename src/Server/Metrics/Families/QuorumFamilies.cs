@@ -84,7 +84,7 @@ internal static class QuorumFamilies
             analysis =>
                 !SeesClients(analysis.AllMembers.Snapshot)
                     ? default
-                    : analysis.AllMembers.Clients.Shown.Writes?.Answer switch
+                    : analysis.AllMembers.Clients.ForViews.Writes?.Answer switch
                     {
                         null => default(double?),
                         ClientCan.Yes => 1,

@@ -42,9 +42,9 @@ internal class ClusterSummary(ClusterStatus status, int maxFindings, string runb
     public int Pages => status.Counts.Pages;
     public int Tickets => status.Counts.Tickets;
 
-    public ClientAnswerDocument? ClientWrites => Describe(Analysis.Clients.Shown.Writes);
+    public ClientAnswerDocument? ClientWrites => Describe(Analysis.Clients.ForViews.Writes);
 
-    public ClientAnswerDocument? ClientReads => Describe(Analysis.Clients.Shown.Reads);
+    public ClientAnswerDocument? ClientReads => Describe(Analysis.Clients.ForViews.Reads);
 
     private ClientAnswerDocument? Describe(ClientAnswer? answer) =>
         answer is null

@@ -27,16 +27,16 @@ internal static class SummaryRows
     {
         var snapshot = analysis.Snapshot;
         var isBlind = !snapshot.Members.Any(member => member.Up);
-        if (analysis.Clients.Shown.Writes is not null || !isBlind)
+        if (analysis.Clients.ForViews.Writes is not null || !isBlind)
         {
             yield return (
                 "writes",
-                analysis.Clients.Shown.Writes is not { } writes ? NotKnown
+                analysis.Clients.ForViews.Writes is not { } writes ? NotKnown
                 : analysis.AreWritesSlow ? $"{UiMessages.ButSlow(writes.Word)}"
                 : Describe(writes, snapshot)
             );
         }
-        if (analysis.Clients.Shown.Reads is { } reads)
+        if (analysis.Clients.ForViews.Reads is { } reads)
         {
             yield return ("reads", Describe(reads, snapshot));
         }

@@ -77,7 +77,7 @@ internal sealed record ClusterStatus(ClusterAnalysis Analysis, RenderFault? Faul
     /// <summary>Whether the tiles say that clients fail. A canary's last attempt can be older than the end of its
     /// incident.</summary>
     public bool ShowsFailingClients =>
-        Analysis.Clients.Shown
+        Analysis.Clients.ForViews
             is
                 ({ Answer: not ClientCan.Yes, Failing.IsEmpty: false }, _)
                 or

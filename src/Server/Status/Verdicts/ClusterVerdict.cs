@@ -60,7 +60,7 @@ internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
         }
         var analysis = status.Analysis;
         if (
-            analysis.Clients.Shown is ({ Answer: ClientCan.Yes } or null, { Answer: ClientCan.Yes } or null)
+            analysis.Clients.ForViews is ({ Answer: ClientCan.Yes } or null, { Answer: ClientCan.Yes } or null)
             && (
                 analysis.Diagnosis.Holds(ConditionKind.WriteRequestsFail)
                 || analysis.Diagnosis.Holds(ConditionKind.ReadRequestsFail)

@@ -25,7 +25,7 @@ internal static class ListRow
         new("cluster", ReportColumn.From(UiMessages.Cluster), false, status => SortValue.From(status.Snapshot.Cluster)),
         Verdict,
         new("writes", ReportColumn.From(UiMessages.ClientsCanWrite), Descending: true, status =>
-            SortValue.From((int?)status.Analysis.Clients.Shown.Writes?.Answer)
+            SortValue.From((int?)status.Analysis.Clients.ForViews.Writes?.Answer)
         ),
         new("leader", ReportColumn.From(UiMessages.Leader), false, status =>
             SortValue.From(GetLeaderName(status.Analysis.Raft.DescribeLeader()))
@@ -87,8 +87,8 @@ internal static class ListRow
                 Match = DescribeMatch(status, words),
             },
             HtmlText.Highlight(
-                analysis.Clients.Shown.Writes?.Obstacle is not null,
-                HtmlText.OrUnknown(analysis.Clients.Shown.Writes?.Word)
+                analysis.Clients.ForViews.Writes?.Obstacle is not null,
+                HtmlText.OrUnknown(analysis.Clients.ForViews.Writes?.Word)
             ),
             Leader(analysis.Raft.DescribeLeader()),
             HtmlText.Highlight(up < members, UiMessages.PartOf(up, members)),

@@ -31,12 +31,12 @@ internal static class SummaryTiles
             analysis.AreWritesSlow
                 ? Tile(
                     UiMessages.ClientsCanWrite,
-                    UiMessages.ButSlow(analysis.Clients.Shown.Writes!.Word),
+                    UiMessages.ButSlow(analysis.Clients.ForViews.Writes!.Word),
                     null,
                     highlight: true
                 )
-                : Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.Shown.Writes),
-            analysis.Clients.Shown.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
+                : Clients(UiMessages.ClientsCanWrite, analysis, analysis.Clients.ForViews.Writes),
+            analysis.Clients.ForViews.Reads is { } answer ? Clients(UiMessages.ClientsCanRead, analysis, answer) : null,
             Requests(analysis.Clients.Requests),
             RequestTime(analysis),
             Leader(analysis.Raft.DescribeLeader()),
@@ -169,7 +169,7 @@ internal static class SummaryTiles
             Label = label,
             Value = value,
             Detail = detail,
-            IsIll = highlight,
+            IsHighlighted = highlight,
         };
     }
 

@@ -37,6 +37,6 @@ internal static class VerdictText
         || (
             incident.FailsClients
             && incident.Impact is Impact.AllClients or Impact.SomeClients
-            && status.Analysis.Clients.Shown is ({ Answer: ClientCan.Yes }, null or { Answer: ClientCan.Yes })
+            && status.Analysis.Clients.ForViews is ({ Answer: ClientCan.Yes }, null or { Answer: ClientCan.Yes })
         );
 }

@@ -167,7 +167,7 @@ public sealed class StatusPollTests
         )[0];
 
         Assert.Matches("^disks.* could not be read in time", report.Notes[^1]);
-        Assert.Null(report.Analysis.Clients.Writes);
+        Assert.Null(report.Analysis.Clients.ForAlerts.Writes);
         Assert.Equal(ExitCodes.Undetermined, new ExitRule(Severity.Page).GetCode(report));
     }
 }
