@@ -80,7 +80,7 @@ public sealed class DiskGuards(DiskSurvey survey, Func<string, string> call)
                 : null,
             FindStoppedWrites(),
             _order.MovesUnits
-            && survey.Analysis.Snapshot.Unread.FirstOrDefault(source => source.Group == UnreadSource.Blobnodes)
+            && survey.Analysis.Snapshot.Reads.Unread.FirstOrDefault(source => source.Group == UnreadSource.Blobnodes)
                 is { } unread
                 ? $"{unread.Text}, so other disks may be hung or failing"
                 : null,

@@ -37,25 +37,21 @@ public sealed record DiskSurvey(
         var shardnodes = view.Analysis.Snapshot.Members.Any(member => member.Reading?.Shardnodes?.Idcs.IsEmpty is false)
             ? await collector.DiskQueries.ListOfShardnodesAsync(ct)
             : [];
-        var areServicesRead = await collector.Services.CollectAsync(ct);
-        var inventory = await collector.NormalDisks.ListDisksAsync(ScanShare.Urgent, _ => { }, ct);
-        if (shardnodes is null || !areServicesRead || inventory is not { IsComplete: true })
+        var reader = new OneOffReader(collector) { Progress = reportProgress };
+        var isRead = await reader.ReadAsync([Source.Services, Source.NormalDisks], ct);
+        if (shardnodes is null || !isRead || reader.Inventory is not { } inventory)
         {
             return null;
         }
-        if (collector.Probes is { } probes && inventory.Disks.Any(order.Means))
+        if (collector.Probes is not null && inventory.Disks.Any(order.Means))
         {
-            await probes.SweepAsync(ct);
-            if (order.MovesUnits && collector.DiskIo is { } io)
+            await reader.ReadAsync([Source.Hosts], ct);
+            if (order.MovesUnits && collector.DiskIo is not null)
             {
                 collector.State.AdoptDamage(await exporter);
                 var unproven = inventory.Disks.Where(listed => !order.IsForced && order.Means(listed));
-                await io.MeasureAsync(
-                    TimeSpan.Zero,
-                    unproven.Select(listed => listed.Disk.Id).ToHashSet().Contains,
-                    reportProgress,
-                    ct
-                );
+                reader = reader with { NeedsProof = unproven.Select(listed => listed.Disk.Id).ToHashSet().Contains };
+                await reader.ReadAsync([Source.DiskIo], ct);
             }
         }
 

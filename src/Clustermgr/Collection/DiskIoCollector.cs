@@ -148,7 +148,7 @@ public sealed class DiskIoCollector(
             ? reasons.Max(StringComparer.Ordinal)
             : null;
         // Before the first attempt, a failure that an earlier process has saved is not over.
-        if (records != Records || unread is not null || (_attempts.Count > 0 && !state.Snapshot.Unread.IsEmpty))
+        if (records != Records || unread is not null || (_attempts.Count > 0 && !state.Snapshot.Reads.Unread.IsEmpty))
         {
             state.Apply(before =>
                 (before with { At = clock.Now, DiskIo = records }).NoteRead(

@@ -101,7 +101,7 @@ public sealed class SchedulerCollector(
         {
             var failures = path.Where(outcome => outcome != Outcome.Ok).ToList();
             var reason = UnreadSource.AreMany(failures.Count, path.Count()) ? LabelNames.ToLabel(failures[0]) : null;
-            if (reason is not null || !state.Snapshot.Unread.IsEmpty)
+            if (reason is not null || !state.Snapshot.Reads.Unread.IsEmpty)
             {
                 state.Apply(before =>
                     before.NoteRead(

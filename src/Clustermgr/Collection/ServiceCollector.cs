@@ -16,7 +16,7 @@ public sealed class ServiceCollector(ClusterCollector cluster)
     public async Task<bool> CollectAsync(CancellationToken ct)
     {
         var all = await CollectAllAsync(ct);
-        cluster.State.Apply(before => before with { ServicesAttempted = true });
+        cluster.State.Apply(before => before.NoteRound(Endpoint.Services));
         return all;
     }
 

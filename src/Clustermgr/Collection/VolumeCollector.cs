@@ -17,7 +17,7 @@ public sealed class VolumeCollector(ClusterCollector cluster)
     private bool IsTooEarly =>
         cluster.State.Snapshot is { VolumeScan: null, Hosts: var hosts } snapshot
         && (
-            !snapshot.ServicesAttempted
+            !snapshot.Reads.WasAttempted(Endpoint.Services)
             || (
                 cluster.Probes is not null
                 && (

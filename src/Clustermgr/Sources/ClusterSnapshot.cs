@@ -23,6 +23,26 @@ public sealed record ClusterSnapshot
     /// <summary>An access service splits an object into blobs of this size, by default.</summary>
     private const int BlobBytes = 4 << 20;
 
+    /// <summary>The records below that can go stale, or depend on the configuration. The lists of abnormal disks
+    /// follow <see cref="HostChunks"/>, because they are rebuilt from it.</summary>
+    internal static readonly ImmutableArray<RecordUpdates> Records =
+    [
+        RecordUpdates.Of<MemberRecord>(),
+        RecordUpdates.Of<SidecarRecord>(),
+        RecordUpdates.Of<SwitchRecord>(),
+        RecordUpdates.Of<ReadLog>(),
+        RecordUpdates.Of<HostChunks>(),
+        RecordUpdates.Of<VolumeScan>(),
+        RecordUpdates.Of<DiskRecords>(),
+        RecordUpdates.Of<ServiceRecords>(),
+        RecordUpdates.Of<SchedulerRecord>(),
+        RecordUpdates.Of<HostRecords>(),
+        RecordUpdates.Of<AccessRecords>(),
+        RecordUpdates.Of<DiskIoRecords>(),
+        RecordUpdates.Of<LostUnits>(),
+        RecordUpdates.Of<CanaryRecord>(),
+    ];
+
     public required string Cluster { get; init; }
 
     /// <summary>When the newest response was applied. All times in a snapshot use a monotonic clock.</summary>
@@ -55,17 +75,7 @@ public sealed record ClusterSnapshot
 
     public DateTimeOffset? LinearizableReadAt { get; init; }
 
-    /// <summary>True once a round of switch reads has ended, successful or not.</summary>
-    public bool SwitchesAttempted { get; init; }
-
-    /// <summary>True once a round of disk lists has ended, successful or not.</summary>
-    public bool DisksAttempted { get; init; }
-
-    /// <summary>True once a round of service lists has ended, successful or not.</summary>
-    public bool ServicesAttempted { get; init; }
-
-    /// <summary>Sorted by request. An entry goes when its request succeeds, or is no longer sent.</summary>
-    public ImmutableArray<UnreadSource> Unread { get; init; } = [];
+    public ReadLog Reads { get; init; } = ReadLog.None;
 
     public DiskRecords Disks { get; init; } = DiskRecords.None;
 
@@ -258,6 +268,9 @@ public sealed record ClusterSnapshot
         && !ReachesMajority
         && LinearizableReadUp is not true
         && !Sidecars.Any(peer => peer.Report?.Clear.Contains(PageLabels.QuorumDown) is true);
+
+    /// <summary>Whether a value was not read again within StaleAfter of its intervals.</summary>
+    internal bool IsStale(DateTimeOffset? readAt, TimeSpan interval) => readAt < At - (Settings.StaleAfter * interval);
 
     /// <summary>A member that has hung still counts as hung when its host becomes unreachable.</summary>
     private bool IsUnreachable(MemberRecord member) =>

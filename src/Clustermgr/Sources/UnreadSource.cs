@@ -16,31 +16,3 @@ public sealed record UnreadSource(string Group, string Request, string Reason, D
     /// <summary>Whether a role counts as unread. A single process may block only the exporter.</summary>
     public static bool AreMany(int failing, int asked) => failing > 1 || (failing == 1 && asked == 1);
 }
-
-public static class UnreadUpdates
-{
-    extension(ClusterSnapshot before)
-    {
-        /// <param name="failure">Null if the request has succeeded.</param>
-        public ClusterSnapshot NoteRead(string group, string request, string? failure, DateTimeOffset at)
-        {
-            var known = before.Unread.FirstOrDefault(source => source.Request == request);
-            if (known is null && failure is null)
-            {
-                return before;
-            }
-            var others = before.Unread.RemoveAll(source => source.Request == request);
-            return before with
-            {
-                Unread = failure is null
-                    ? others
-                    :
-                    [
-                        .. others
-                            .Add(new(group, request, failure, known?.Since ?? at, at))
-                            .OrderBy(source => source.Request, StringComparer.Ordinal),
-                    ],
-            };
-        }
-    }
-}

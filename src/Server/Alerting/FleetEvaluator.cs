@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Clustermgr.Sources.Disks;
 using ClustermgrExporter.Alerting.Evaluation;
 using ClustermgrExporter.Alerting.Rules;
@@ -92,13 +93,8 @@ internal sealed class FleetEvaluator
             var cluster = GetOrAdd(analysis.Snapshot.Cluster);
             watched.Add(analysis.Snapshot.Cluster);
             var isComplete =
-                analysis.Snapshot
-                    is {
-                        PolledOnce: true,
-                        SwitchesAttempted: true,
-                        DisksAttempted: true,
-                        ServicesAttempted: true
-                    } snapshot
+                analysis.Snapshot is { PolledOnce: true } snapshot
+                && ((Endpoint[])[Endpoint.Config, Endpoint.Disks, Endpoint.Services]).All(snapshot.Reads.WasAttempted)
                 && (snapshot.LastHostChunks is not null || snapshot.At - snapshot.BeganAt >= HostChunks.ScanInterval);
             var result = cluster.Evaluate(analysis, sample, wall, isComplete);
             publication.Publish(result, isPreview: false);

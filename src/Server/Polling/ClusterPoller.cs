@@ -71,19 +71,24 @@ internal sealed class ClusterPoller(
         }
         // Start these reads after the /stat polls, whose responses determine what to read and from which member.
         var begin = phase.GetTickFrom(time.GetElapsedTime(phase.Since));
+        var schedule = new ReadSchedule(collector, config);
         await Task.WhenAll(
-            from read in new ReadSchedule(collector, config).GetRepeatedReads()
-            let tick = read.Interval < config.PollInterval ? read.Interval : config.PollInterval
-            group CreateJob(read, tick) by (Tick: tick, read.Delay) into jobs
+            from source in Source.All
+            where source.IsEnabled(collector)
+            let interval = source.Interval(config)
+            let tick = interval < config.PollInterval ? interval : config.PollInterval
+            group CreateJob(source, interval, tick) by (Tick: tick, source.Delay) into jobs
             select scheduler.RunAsync(jobs.Key.Tick, begin + jobs.Key.Delay, [.. jobs], ct, phase.Since)
         );
 
         // All clusters do their first read at startup. Shorten the first wait by the cluster's phase, so that later
         // reads are spread over the read interval.
-        Func<CancellationToken, Task> CreateJob(RepeatedRead read, TimeSpan tick) =>
+        Func<CancellationToken, Task> CreateJob(Source source, TimeSpan interval, TimeSpan tick) =>
             new ScheduledRead(
-                read,
-                read.Interval * (1 - (phase.Offset / config.PollInterval)),
+                source,
+                schedule,
+                interval,
+                interval * (1 - (phase.Offset / config.PollInterval)),
                 tick / 2,
                 time
             ).TickAsync;

@@ -128,7 +128,7 @@ internal sealed record SavedFaults(
             memory.HostsDownSince.ToImmutableDictionary(host => host.Key, host => snapshot.ToWallClock(host.Value)),
             [.. from member in analysis.Raft.Members where member.IsRetired select member.Record.Address],
             [
-                .. from source in snapshot.Unread
+                .. from source in snapshot.Reads.Unread
                 select source with
                 {
                     Since = snapshot.ToWallClock(source.Since),
@@ -155,15 +155,18 @@ internal sealed record SavedFaults(
                         WasRetired = Retired?.Contains(member.Address) is true,
                     },
                 ],
-                Unread =
-                [
-                    .. from source in Unread ?? []
-                    where isRecent && source.Since <= start.Snapshot.At
-                    select source with
-                    {
-                        At = null,
-                    },
-                ],
+                Reads = start.Snapshot.Reads with
+                {
+                    Unread =
+                    [
+                        .. from source in Unread ?? []
+                        where isRecent && source.Since <= start.Snapshot.At
+                        select source with
+                        {
+                            At = null,
+                        },
+                    ],
+                },
                 ReachedEarlier = start.Snapshot.Settings.Probes ? [.. Reached ?? []] : [],
                 Disks = FailedAt is null ? DiskRecords.None : DiskRecords.Restore(FailedAt, isRecent),
                 DiskIo = Disks

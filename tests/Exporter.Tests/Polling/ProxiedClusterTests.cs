@@ -135,7 +135,7 @@ public sealed class ProxiedClusterTests : SimulatedPolling
 
         Play(fault, seconds: 900);
 
-        Assert.DoesNotContain(Analysis.Snapshot.Unread, source => source.Group == "scheduler");
+        Assert.DoesNotContain(Analysis.Snapshot.Reads.Unread, source => source.Group == "scheduler");
     }
 
     private void StartBehindProxy() =>

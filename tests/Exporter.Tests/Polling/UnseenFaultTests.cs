@@ -23,7 +23,7 @@ public sealed class UnseenFaultTests : SimulatedPolling
         Assert.DoesNotMatch(@"clustermgr_clients_can_write\{.*\} 1", Polled.Page);
         Assert.Empty(Pages);
 
-        var later = Analysis.Snapshot with { At = Analysis.Snapshot.At.AddDays(1), Unread = [] };
+        var later = Analysis.Snapshot.WithUnread([]) with { At = Analysis.Snapshot.At.AddDays(1) };
         Assert.DoesNotContain(new ClusterAnalysis(later).Diagnosis.Holding, held =>
             held.Kind == ConditionKind.ConnectionsBlocked || held.Kind == ConditionKind.StaleData
         );

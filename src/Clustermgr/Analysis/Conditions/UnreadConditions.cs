@@ -19,7 +19,7 @@ internal static class UnreadConditions
         var hasQuorum = snapshot.LinearizableReadUp is not false && analysis.Raft.Leader is { Up: true };
         return ConditionKind.StaleData.DecideEach(
             isKnown: true,
-            from source in snapshot.Unread.Concat(FindUnprobed(analysis))
+            from source in snapshot.Reads.Unread.Concat(FindUnprobed(analysis))
             where snapshot.At - source.Since >= LastsAfter
             where hasQuorum || !PollLabels.MemberEndpoints.Any(endpoint => LabelNames.ToLabel(endpoint) == source.Group)
             group source by source.Group into sources

@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Scheduler;
@@ -39,7 +40,8 @@ public static class DiskFacts
 
     /// <summary>The blobnode disks in repair that only /stat shows, because the lists cannot be read.</summary>
     internal static IEnumerable<(string Idc, long Disks)> GetUnlistedRepairs(DiskAnalysis analysis) =>
-        analysis.Snapshot is { DisksAttempted: true, Disks.ReadAt: null, LinearizableReadUp: true }
+        analysis.Snapshot is { Disks.ReadAt: null, LinearizableReadUp: true }
+        && analysis.Snapshot.Reads.WasAttempted(Endpoint.Disks)
             ? from idc in analysis.Statistics?.Blobnodes?.Idcs ?? []
             where idc.Repairing > 0
             select (idc.Idc, idc.Repairing!.Value)

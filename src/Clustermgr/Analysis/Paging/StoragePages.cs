@@ -176,7 +176,7 @@ internal sealed class StoragePages(ConditionAnalysis analysis, ImmutableArray<In
     private bool IsUnlistedShardnodeDisk(string idc) =>
         !Snapshot.ShardnodeDisks.FindRecent(Snapshot.At).Any()
         && (
-            Snapshot.Unread.Any(source => source.Request == ShardnodeDisks.Request)
+            Snapshot.Reads.Unread.Any(source => source.Request == ShardnodeDisks.Request)
             || !Snapshot.ShardnodeDisks.All.Any(record => record.Disk.Idc == idc)
         );
 

@@ -3,7 +3,7 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Sources.Access;
 
-public sealed record AccessRecords(ImmutableArray<AccessRecord> All)
+public sealed record AccessRecords(ImmutableArray<AccessRecord> All) : ISourceRecord
 {
     public const int MaxServices = 256;
 
@@ -36,15 +36,21 @@ public sealed record AccessRecords(ImmutableArray<AccessRecord> All)
             }
             : mode;
 
-    /// <summary>Keeps what is known of the services that a new configuration still lists.</summary>
-    public AccessRecords CarryOverTo(AccessRecords initial) =>
-        initial with
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) => snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        snapshot with
         {
-            All =
-            [
-                .. initial.All.Select(access =>
-                    All.FirstOrDefault(known => (known.Url, known.IsCanary) == (access.Url, access.IsCanary)) ?? access
-                ),
-            ],
+            Access = initial.Access with
+            {
+                All =
+                [
+                    .. initial.Access.All.Select(access =>
+                        snapshot.Access.All.FirstOrDefault(known =>
+                            (known.Url, known.IsCanary) == (access.Url, access.IsCanary)
+                        ) ?? access
+                    ),
+                ],
+            },
         };
 }

@@ -3,7 +3,7 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Sources.Canary;
 
-public sealed record CanaryRecord(string Access)
+public sealed record CanaryRecord(string Access) : ISourceRecord
 {
     public ImmutableArray<CanaryTries> Tries { get; init; } = [];
 
@@ -45,6 +45,19 @@ public sealed record CanaryRecord(string Access)
             {
                 Tries = Tries.RemoveAll(tries => tries.CodeMode is { } mode && !policies.Known.Contains(mode)),
             };
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) => snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        snapshot with
+        {
+            Canaries =
+            [
+                .. initial.Canaries.Select(canary =>
+                    snapshot.Canaries.FirstOrDefault(known => known.Access == canary.Access) ?? canary
+                ),
+            ],
+        };
 }
 
 public static class CanaryUpdates

@@ -2,6 +2,7 @@ namespace Clustermgr.Sources.Disks;
 
 /// <param name="BeganAt">When the first blobnode was sampled; null until then.</param>
 public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<DiskIo>> ByHost, DateTimeOffset? BeganAt)
+    : ISourceRecord
 {
     public static readonly DiskIoRecords None = new([], null);
 
@@ -52,4 +53,9 @@ public sealed record DiskIoRecords(ImmutableDictionary<string, ImmutableArray<Di
                 ByHost = ByHost.SetItem(host, ByHost.GetValueOrDefault(host, []).Add(disk)),
             }
             : this;
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) => snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        snapshot.Settings.MeasuresDisks ? snapshot : snapshot with { DiskIo = None };
 }

@@ -3,7 +3,7 @@ using Clustermgr.Formatting;
 namespace Clustermgr.Sources.Disks;
 
 /// <summary>The disks that are not normal, merged from the latest list of each state.</summary>
-public sealed record DiskRecords
+public sealed record DiskRecords : ISourceRecord
 {
     public static readonly DiskRecords None = new();
 
@@ -262,6 +262,22 @@ public sealed record DiskRecords
             Progress = unread.Count > 0 ? Progress : Progress.RemoveRange(Progress.Keys.Except(states.Keys)),
         };
     }
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot)
+    {
+        var lists = snapshot.Disks.Lists;
+        var stale = lists
+            .Keys.Where(state => snapshot.IsStale(lists[state].ReadAt, snapshot.Settings.DiskInterval))
+            .ToList();
+        return stale.Count == 0
+            ? snapshot
+            : snapshot with
+            {
+                Disks = snapshot.Disks.WithLists(lists.RemoveRange(stale), snapshot.At, snapshot.HostChunks),
+            };
+    }
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) => snapshot;
 }
 
 /// <summary>The number of disks in each IDC, by the last complete list of one state.</summary>

@@ -1,3 +1,4 @@
+using Clustermgr.Client;
 using Clustermgr.Sources.Scheduler;
 using Clustermgr.Sources.Volumes;
 
@@ -12,7 +13,11 @@ public static class DiskUpdates
         public ClusterSnapshot Apply(IReadOnlyDictionary<DiskState, DiskList> lists)
         {
             var disks = before.Disks.Apply(lists, before.At, before.HostChunks).WithReplaced(before.HostChunks);
-            return before with { Disks = disks, HostChunks = before.HostChunks?.Without(disks), DisksAttempted = true };
+            return before.NoteRound(Endpoint.Disks) with
+            {
+                Disks = disks,
+                HostChunks = before.HostChunks?.Without(disks),
+            };
         }
 
         /// <summary>A listing takes time, so it can include a disk that has failed meanwhile.</summary>

@@ -9,7 +9,9 @@ public sealed record IdcBalance(string Idc, double Smallest, double Median, doub
 
 /// <summary>Free and used chunks by host, from one listing of all normal disks.</summary>
 [JsonConverter(typeof(NeverSerialized))]
-public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<DiskBatch, HostChunks>
+public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At)
+    : IListScan<DiskBatch, HostChunks>,
+        ISourceRecord
 {
     public static readonly TimeSpan ScanInterval = TimeSpan.FromMinutes(5);
 
@@ -242,4 +244,17 @@ public sealed record HostChunks(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
     }
 
     private static long AddSaturating(long sum, long more) => more > long.MaxValue - sum ? long.MaxValue : sum + more;
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) =>
+        // Allow for the duration of the next scan, assuming that it takes as long as the last one.
+        snapshot.HostChunks
+            is { } chunks
+        && snapshot.IsStale(chunks.At, ScanInterval + (chunks.At - chunks.BeganAt))
+            ? snapshot with
+            {
+                HostChunks = null,
+            }
+            : snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) => snapshot;
 }

@@ -3,6 +3,7 @@ namespace Clustermgr.Sources.Hosts;
 /// <summary>The registered blobnodes, proxies and schedulers. They are kept while the list of services cannot be
 /// read.</summary>
 public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDictionary<string, DateTimeOffset> listedAt)
+    : ISourceRecord
 {
     public static readonly HostRecords None = new([], []);
 
@@ -59,4 +60,14 @@ public sealed class HostRecords(ImmutableArray<HostRecord> all, ImmutableDiction
                 .Select(host => (host.Service, host.Idc)),
         ];
     }
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) => snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        snapshot with
+        {
+            Hosts = snapshot.Hosts.Select(host =>
+                snapshot.Settings.Probes ? host : host with { Probes = ProbeHistory.None }
+            ),
+        };
 }

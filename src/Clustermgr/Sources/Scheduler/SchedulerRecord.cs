@@ -3,7 +3,7 @@ using Clustermgr.Formatting;
 
 namespace Clustermgr.Sources.Scheduler;
 
-public sealed record SchedulerRecord
+public sealed record SchedulerRecord : ISourceRecord
 {
     public static readonly SchedulerRecord None = new();
 
@@ -51,4 +51,25 @@ public sealed record SchedulerRecord
             ),
             null => Detail.Length > 0 ? Message.Verbatim(Detail) : Messages.NotPolledYet,
         };
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot)
+    {
+        var (record, interval) = (snapshot.Scheduler, snapshot.Settings.SchedulerInterval);
+        if (snapshot.IsStale(record.Errors?.ReadAt, interval))
+        {
+            record = record with { Errors = null };
+        }
+        if (snapshot.IsStale(record.Work?.ReadAt + SchedulerWork.Interval, interval))
+        {
+            record = record with { Work = null };
+        }
+        if (snapshot.IsStale(record.ReadAt, interval))
+        {
+            record = record with { Reading = null, ReadAt = null };
+        }
+        return ReferenceEquals(record, snapshot.Scheduler) ? snapshot : snapshot with { Scheduler = record };
+    }
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        snapshot.Settings.SchedulerInterval > TimeSpan.Zero ? snapshot : snapshot with { Scheduler = None };
 }

@@ -1,6 +1,6 @@
 namespace Clustermgr.Sources.Services;
 
-public sealed record ServiceRecords
+public sealed record ServiceRecords : ISourceRecord
 {
     public static readonly ServiceRecords None = new();
 
@@ -41,6 +41,17 @@ public sealed record ServiceRecords
             : [];
 
     public IEnumerable<ServiceCount> Counts => Services.Values.SelectMany(service => service.Counts);
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot)
+    {
+        var services = snapshot.Services.Services;
+        var stale = services
+            .Keys.Where(name => snapshot.IsStale(services[name].ReadAt, snapshot.Settings.ServiceInterval))
+            .ToList();
+        return stale.Count == 0 ? snapshot : snapshot.WithServices(services.RemoveRange(stale));
+    }
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) => snapshot;
 }
 
 public readonly record struct ServiceHost(string Host, string Idc, bool IsLive);

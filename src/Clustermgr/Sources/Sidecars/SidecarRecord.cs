@@ -1,3 +1,5 @@
+using Clustermgr.Configuration;
+
 namespace Clustermgr.Sources.Sidecars;
 
 public enum SidecarState
@@ -16,6 +18,7 @@ public enum SidecarState
 /// <summary>What a sidecar knows of the sidecar of another member.</summary>
 /// <param name="LastReport">Kept while that sidecar does not answer, because it may still send those alerts.</param>
 public sealed record SidecarRecord(string Member, ulong Node, SidecarState State, SidecarReport? LastReport = null)
+    : ISourceRecord
 {
     /// <summary>A vote outlasts this many unanswered requests, so that one lost packet lets no page through.</summary>
     private const int MaxMisses = 2;
@@ -66,4 +69,9 @@ public sealed record SidecarRecord(string Member, ulong Node, SidecarState State
         State is SidecarState.NeverSeen or SidecarState.Gone ? this
         : Misses < MaxMisses ? this with { Misses = Misses + 1 }
         : this with { State = SidecarState.Gone };
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) => snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        snapshot.Settings.Role is SidecarWithPeers ? snapshot : snapshot with { Sidecars = [] };
 }

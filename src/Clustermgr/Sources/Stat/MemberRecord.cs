@@ -2,7 +2,7 @@ using Clustermgr.Client;
 
 namespace Clustermgr.Sources.Stat;
 
-public sealed record MemberRecord
+public sealed record MemberRecord : ISourceRecord
 {
     public required string Name { get; init; }
 
@@ -103,4 +103,18 @@ public sealed record MemberRecord
     public bool NeedsStart => Outcome is Client.Outcome.Refused or Client.Outcome.Timeout;
 
     public DateTimeOffset? LastAnswer => Tallies[(int)Endpoint.Stat].LastSuccess;
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) => snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial)
+    {
+        var known = snapshot.Members.ToDictionary(member => (member.Name, member.Address));
+        return snapshot with
+        {
+            Members =
+            [
+                .. initial.Members.Select(member => known.GetValueOrDefault((member.Name, member.Address), member)),
+            ],
+        };
+    }
 }

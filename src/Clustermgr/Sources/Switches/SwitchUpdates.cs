@@ -1,3 +1,5 @@
+using Clustermgr.Client;
+
 namespace Clustermgr.Sources.Switches;
 
 public static class SwitchUpdates
@@ -22,14 +24,15 @@ public static class SwitchUpdates
         /// skipped are refreshed as still unset.</summary>
         /// <param name="reachedQuorum">Null if the reads were inconclusive.</param>
         public ClusterSnapshot ApplyQuorum(bool? reachedQuorum) =>
-            before.UpdateSwitches(
-                entry => reachedQuorum is true && TaskSwitches.IsKnownUnset(entry, before.Scheduler, before.At),
-                entry => entry with { Reading = entry.LastKnown, ReadAt = before.At }
-            ) with
+            before
+                .UpdateSwitches(
+                    entry => reachedQuorum is true && TaskSwitches.IsKnownUnset(entry, before.Scheduler, before.At),
+                    entry => entry with { Reading = entry.LastKnown, ReadAt = before.At }
+                )
+                .NoteRound(Endpoint.Config) with
             {
                 LinearizableReadUp = reachedQuorum,
                 LinearizableReadAt = before.At,
-                SwitchesAttempted = true,
             };
 
         internal ClusterSnapshot UpdateSwitches(

@@ -10,11 +10,20 @@ public sealed record LostUnits(
     ImmutableDictionary<ulong, UnavailableDisk> Disks,
     ImmutableDictionary<VolumeDamage, long> Counts,
     ImmutableArray<string> UnlistedIdcs
-)
+) : ISourceRecord
 {
     public static readonly LostUnits None = new([], [], []);
 
     /// <summary>Whether the units were counted for exactly these disks.</summary>
     public bool Covers(IReadOnlyDictionary<ulong, UnavailableDisk> disks) =>
         disks.Count == Disks.Count && disks.All(Disks.Contains);
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) => snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        // The new collector has no cached unit lists, so force a recount.
+        snapshot with
+        {
+            LostUnits = snapshot.LostUnits with { Disks = [] },
+        };
 }

@@ -5,7 +5,9 @@ using Clustermgr.Sources.Stat;
 namespace Clustermgr.Sources.Volumes;
 
 [JsonConverter(typeof(NeverSerialized))]
-public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : IListScan<VolumeBatch, VolumeScan>
+public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At)
+    : IListScan<VolumeBatch, VolumeScan>,
+        ISourceRecord
 {
     /// <summary>Maximum number of combinations of code mode and missing units; a cluster has a few dozen.</summary>
     private const int MaxCounts = 1024;
@@ -58,4 +60,16 @@ public sealed record VolumeScan(DateTimeOffset BeganAt, DateTimeOffset At) : ILi
             Worst = DamagedVolume.TakeWorst(Worst.Concat(degraded)),
         };
     }
+
+    static ClusterSnapshot ISourceRecord.DropStale(ClusterSnapshot snapshot) =>
+        snapshot.VolumeScan is { } scan
+        && snapshot.IsStale(scan.At, snapshot.Settings.VolumeScanInterval + (scan.At - scan.BeganAt))
+            ? snapshot with
+            {
+                VolumeScan = null,
+            }
+            : snapshot;
+
+    static ClusterSnapshot ISourceRecord.CarryOver(ClusterSnapshot snapshot, ClusterSnapshot initial) =>
+        snapshot.Settings.VolumeScanInterval > TimeSpan.Zero ? snapshot : snapshot with { VolumeScan = null };
 }

@@ -70,9 +70,10 @@ internal static class DiskCommand
     )
     {
         var linesPrinted = 0;
-        var inventory = await view.Collector.NormalDisks.ListDisksAsync(
-            states is null ? ScanShare.Urgent : ScanShare.Interactive,
-            listed =>
+        var reader = new OneOffReader(view.Collector)
+        {
+            Share = states is null ? ScanShare.Urgent : ScanShare.Interactive,
+            OnListed = listed =>
             {
                 if (listed / DisksPerLine > linesPrinted)
                 {
@@ -80,9 +81,9 @@ internal static class DiskCommand
                     session.WriteError($"{view.Cluster.Name}: {listed} disks listed");
                 }
             },
-            ct
-        );
-        if (inventory is null)
+        };
+        await reader.ReadAsync([Source.NormalDisks], ct);
+        if (reader.Inventory is not { } inventory)
         {
             session.Fail(
                 $"{view.Cluster.Name}: the disks cannot be listed: no quorum answers, or the list does not end"
@@ -113,7 +114,7 @@ internal static class DiskCommand
         CancellationToken ct
     )
     {
-        if (view.Collector is not { Probes: { } probes, DiskIo: { } io })
+        if (view.Collector is { Probes: null } or { DiskIo: null })
         {
             return;
         }
@@ -124,12 +125,12 @@ internal static class DiskCommand
                 "measuring latencies for 2 minutes; to skip this, query a running exporter: --exporter=URL"
             );
         }
-        await probes.SweepAsync(ct);
-        await io.MeasureAsync(
-            needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero,
-            _ => states.Contains("hung"),
-            session.WriteError,
-            ct
-        );
+        var reader = new OneOffReader(view.Collector)
+        {
+            MeasureFor = needsLatency ? DiskHealthRules.SlowAfter : TimeSpan.Zero,
+            NeedsProof = _ => states.Contains("hung"),
+            Progress = session.WriteError,
+        };
+        await reader.ReadAsync([Source.Hosts, Source.DiskIo], ct);
     }
 }

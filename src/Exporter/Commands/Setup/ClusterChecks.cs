@@ -127,7 +127,8 @@ internal static class ClusterChecks
                     $"cannot reach {Check.List(failed)}",
                     "start them, or open their port: otherwise hung disks go unseen"
                 )
-            : analysis.Snapshot.Unread.FirstOrDefault(source => source.Group == UnreadSource.Blobnodes) is { } unread
+            : analysis.Snapshot.Reads.Unread.FirstOrDefault(source => source.Group == UnreadSource.Blobnodes)
+                is { } unread
                 ? Check.Warn(
                     Link,
                     $"{reached} of {all.Count} answer, but {unread.Text}",

@@ -11,7 +11,6 @@ using Clustermgr.Sources.Disks;
 using Clustermgr.Sources.Hosts;
 using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
-using ClustermgrExporter.Polling;
 
 namespace ClustermgrExporter.Commands.Status;
 
@@ -65,26 +64,39 @@ internal sealed class ClusterCheck(
     {
         List<string> unread = [];
         var readsBegan = time.GetTimestamp();
-        foreach (var reads in new ReadSchedule(Collector, config).GetOneOffReads())
+        var reader = new OneOffReader(Collector);
+        foreach (var stage in Source.GetStages())
         {
-            var finished = await Task.WhenAll(reads.Select(read => ReadInTimeAsync(read.ReadAsync)));
-            unread.AddRange(reads.Where((_, index) => !finished[index]).Select(read => read.Name));
+            var finished = await Task.WhenAll(stage.Select(ReadInTimeAsync));
+            unread.AddRange(stage.Where((_, index) => !finished[index]).Select(source => source.Name));
         }
         if (
             time.GetElapsedTime(readsBegan) >= config.Timeout
             && State.Snapshot.Switches.Any(entry => entry.Reading is null)
         )
         {
-            unread.Add("switches");
+            unread.Add(Source.Switches.Name);
         }
         return unread;
 
         // A read that fails at once, as on a version without its endpoint, is reported by the analysis.
-        async Task<bool> ReadInTimeAsync(Func<CancellationToken, Task<bool>> read)
+        async Task<bool> ReadInTimeAsync(Source source)
         {
             var (began, hasSucceeded) = (time.GetTimestamp(), false);
-            return await RunGuardedAsync(async stop => hasSucceeded = await read(stop), deadline, ct)
+            return await RunGuardedAsync(async stop => hasSucceeded = await ReadAsync(source, stop), deadline, ct)
                 && (hasSucceeded || time.GetElapsedTime(began) < config.Timeout / 2);
+        }
+
+        async Task<bool> ReadAsync(Source source, CancellationToken stop)
+        {
+            try
+            {
+                return await reader.ReadAsync([source], stop) || source.IsProbe;
+            }
+            catch (OperationCanceledException) when (source.IsProbe)
+            {
+                return true;
+            }
         }
     }
 
@@ -118,23 +130,22 @@ internal sealed class ClusterCheck(
         {
             State.Apply(before => before with { ExpiredByExporter = exporter.ExpiredDisks });
         }
-        if (Collector.DiskIo is not { } io)
+        if (Collector.DiskIo is null)
         {
             return;
         }
         State.AdoptDamage(exporter);
-        await RunGuardedAsync(
-            stop => io.MeasureAsync(TimeSpan.Zero, _ => options.NeedsProof, options.Progress, stop),
-            ct,
-            ct
-        );
+        var reader = new OneOffReader(Collector) { Progress = options.Progress };
+        await ReadAsync(reader with { NeedsProof = _ => options.NeedsProof }, Source.DiskIo);
         if (State.Analysis.Clients.Requests.Counted.Any(access => access.Repairs.Messages > 0))
         {
             // Only a second sample shows how many blobs the writes have.
             await Task.Delay(SecondPollAfter, time, ct);
-            await RunGuardedAsync(stop => io.MeasureAsync(TimeSpan.Zero, _ => false, options.Progress, stop), ct, ct);
+            await ReadAsync(reader, Source.DiskIo);
         }
-        await RunGuardedAsync(Collector.LostUnits.CollectAsync, ct, ct);
+        await ReadAsync(reader, Source.LostUnits);
+
+        Task ReadAsync(OneOffReader by, Source source) => RunGuardedAsync(stop => by.ReadAsync([source], stop), ct, ct);
     }
 
     private async Task<StatusReport> CreateReportAsync(List<string> unread, CancellationToken ct)
@@ -157,7 +168,7 @@ internal sealed class ClusterCheck(
         }
         if (unknownVolumes is not null)
         {
-            unread.Add("volumes");
+            unread.Add(Source.VolumeStock.Name);
         }
         // Without a leader, more time would not help, and the report already says what is missing.
         if (unread.Count > 0 && analysis.Raft.Leader is not null)
@@ -171,12 +182,12 @@ internal sealed class ClusterCheck(
     /// service still count. Returns a remark, or null if nothing was ignored.</summary>
     private string? IgnoreAccessListing()
     {
-        var listing = State.Snapshot.Unread.FirstOrDefault(source => source.Group == UnreadSource.Access);
+        var listing = State.Snapshot.Reads.Unread.FirstOrDefault(source => source.Group == UnreadSource.Access);
         if (listing is null || options.SimulatedRemoval.IsEmpty)
         {
             return null;
         }
-        State.Apply(before => before with { Unread = before.Unread.Remove(listing) });
+        State.Apply(before => before.WithUnread(before.Reads.Unread.Remove(listing)));
         return $"{listing.Text}, so this assumes that the service has no put quorum of its own";
     }
 

@@ -88,7 +88,7 @@ internal sealed record StatusReport(ClusterStatus Status, ImmutableArray<string>
 
     /// <summary>Withdraws the all-clear if a request has failed, unless the report says so already.</summary>
     public StatusReport CheckSources() =>
-        Doubt is null && Analysis.Raft.Leader is not null && Analysis.Snapshot.Unread is [var first, ..]
+        Doubt is null && Analysis.Raft.Leader is not null && Analysis.Snapshot.Reads.Unread is [var first, ..]
             ? WithDoubt(first.Text, "see the runbook StaleData")
             : this;
 

@@ -82,7 +82,7 @@ internal sealed class StatusScan(ClusterCollector collector, Removal removal, Ac
             );
         }
         Notes.AddRange(
-            from source in before.Snapshot.Unread
+            from source in before.Snapshot.Reads.Unread
             select $"what the removal would cost is not fully known: {source.Text}"
         );
         if (CountUnprobed(before.Services) is > 0 and var unprobed)

@@ -95,13 +95,13 @@ public sealed class FaultFileTests
     {
         using var recorded = new RecordedCluster();
         recorded.Run(120, NoMetrics);
-        var since = recorded.Polled.Analysis.Snapshot.Unread.Single().Since;
+        var since = recorded.Polled.Analysis.Snapshot.Reads.Unread.Single().Since;
 
         await recorded.RestartAsync(30, "kill all");
         recorded.Run(10);
         recorded.Run(300, "start all");
 
-        Assert.Equal(since, recorded.Polled.Analysis.Snapshot.Unread.Single().Since);
+        Assert.Equal(since, recorded.Polled.Analysis.Snapshot.Reads.Unread.Single().Since);
     }
 
     /// <summary>The ticket has a delay of five minutes.</summary>

@@ -2,7 +2,6 @@ using Clustermgr.Analysis;
 using Clustermgr.Analysis.Conditions;
 using Clustermgr.Analysis.Disks;
 using Clustermgr.Analysis.Hosts;
-using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Sources;
 using Clustermgr.Sources.Disks;
@@ -10,18 +9,14 @@ using Clustermgr.Sources.Services;
 using Clustermgr.Sources.Stat;
 using Clustermgr.Sources.Volumes;
 
-namespace ClustermgrExporter.Polling;
+namespace Clustermgr.Collection;
 
-/// <param name="earlyReads">The number of early reads since the last regular one.</param>
-internal delegate bool EarlyRead(bool hasSucceeded, int earlyReads);
-
-/// <summary>When each source of a cluster is read. /stat is not listed: it is read first, and shows which member to
-/// query for the rest.</summary>
-internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config)
+/// <summary>What the polls of one cluster's sources know of each other, and when each is due early. The rows of
+/// <see cref="Source"/> use this.</summary>
+public sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig config)
 {
     private static readonly TimeSpan HeartbeatRecheckInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan FailureRecheckInterval = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan StockInterval = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan EmptyStockInterval = TimeSpan.FromMinutes(1);
 
     private Task<bool> _listing = Task.FromResult(false);
@@ -30,114 +25,28 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     private DateTimeOffset _disksListedAt;
     private (double, double, double, double, double)? _listedDiskCounts;
 
+    internal ClusterCollector Cluster => cluster;
+
     private ClusterAnalysis Analysis => cluster.State.Analysis;
 
     private ClusterSnapshot Snapshot => cluster.State.Snapshot;
 
     /// <summary>While the quorum is in doubt, the switches are read at every tick to detect its loss and recovery.
     /// Other early reads are held back, since they would time out.</summary>
-    private bool IsQuorumInDoubt =>
+    internal bool IsQuorumInDoubt =>
         Analysis is { Snapshot.LinearizableReadUp: false } or { Raft.ReportedLeader: 0 } or { Raft.QuorumMargin: < 0 };
 
-    /// <summary>The exporter's periodic reads, in startup order. None waits for another.</summary>
-    public IEnumerable<RepeatedRead> GetRepeatedReads()
-    {
-        yield return new(config.TaskInterval, cluster.Switches.CollectAsync, (wasRead, _) =>
-            IsQuorumInDoubt || !wasRead || cluster.Switches.HasUnconfirmed
-        );
-        yield return new(config.DiskInterval, ListDisksAsync, (hasSucceeded, early) =>
-            (!IsQuorumInDoubt && AreDisksDue()) || ShouldCatchUp(hasSucceeded, early)
-        );
-        yield return new(
-            HostChunks.ScanInterval,
-            ct => cluster.NormalDisks.CollectAsync(isUrgent: false, ct),
-            (hasSucceeded, early) =>
-                (!IsQuorumInDoubt && cluster.NormalDisks.IsDue) || ShouldCatchUp(hasSucceeded, early)
-        );
-        yield return new(config.ServiceInterval, cluster.Services.CollectAsync, When(AreHeartbeatsDue));
-        if (cluster.Schedulers is { } schedulers)
-        {
-            yield return new(config.SchedulerInterval, schedulers.CollectAsync, (isKnown, _) =>
-                isKnown ? schedulers.HasAnyChanged : Snapshot.Services.Services.ContainsKey(ServiceRecord.Scheduler)
-            );
-        }
+    internal Task<bool> ProbeHostsAsync(CancellationToken ct) => _probing = cluster.Probes!.CollectAsync(ct);
 
-        if (cluster.Probes is { } probes)
-        {
-            yield return new(config.PollInterval, ct => _probing = probes.CollectAsync(ct), (_, _) => true);
-        }
+    internal Task<bool> MeasureDisksAsync(CancellationToken ct) => _measuring = cluster.DiskIo!.CollectAsync(ct);
 
-        if (cluster.DiskIo is { } io)
-        {
-            yield return new(config.PollInterval, ct => _measuring = io.CollectAsync(ct), (_, _) => true);
-        }
-        if (cluster.Access is { } access)
-        {
-            yield return new(AccessCollector.Interval, access.CollectAsync, (_, _) => false);
-        }
-        yield return new(StockInterval, cluster.Volumes.CollectStockAsync, When(IsStockDue));
-        if (config.VolumeScanInterval > TimeSpan.Zero)
-        {
-            yield return new(config.VolumeScanInterval, cluster.Volumes.CollectAsync, (_, _) => IsScanDue());
-        }
-
-        // The first page about a disk must name it, the risk and the switch, so read them as soon as it is found.
-        yield return new(
-            config.DiskInterval,
-            FollowUpDisksAsync,
-            When(() =>
-                HaveCountsChanged
-                || cluster.LostUnits.IsDue
-                || cluster.Switches.HasNewFailure
-                || FindRunningReads().Count > 0
-            )
-        )
-        {
-            Delay = TimeSpan.FromMilliseconds(250),
-        };
-    }
-
-    /// <summary>The reads of a one-off check, in stages. The reads of a stage run concurrently, and depend on earlier
-    /// stages.</summary>
-    public (string Name, Func<CancellationToken, Task<bool>> ReadAsync)[][] GetOneOffReads()
-    {
-        return
-        [
-            [
-                ("switches", cluster.Switches.CollectAsync),
-                ("disks", async ct =>
-                    await cluster.Disks.CollectAsync(ct) & await cluster.NormalDisks.CollectAsync(isUrgent: true, ct)
-                ),
-                ("services", cluster.Services.CollectAsync),
-            ],
-            [
-                ("the scheduler", ct => ProbeAsync(cluster.Schedulers?.CollectAsync(ct))),
-                ("access services", ct => ProbeAsync(cluster.Access?.MeasureAsync(ct))),
-                ("hosts", ct => ProbeAsync(cluster.Probes?.SweepAsync(ct))),
-                ("volumes", cluster.Volumes.CollectStockAsync),
-            ],
-            [("lost units", cluster.LostUnits.CollectAsync)],
-        ];
-
-        // A process that does not answer is a finding, or stays unverified behind a firewall. No read has failed.
-        static async Task<bool> ProbeAsync(Task? probes)
-        {
-            try
-            {
-                await (probes ?? Task.CompletedTask);
-            }
-            catch (OperationCanceledException) { }
-            return true;
-        }
-    }
-
-    private EarlyRead When(Func<bool> isDue) =>
-        (hasSucceeded, early) => hasSucceeded ? !IsQuorumInDoubt && isDue() : ShouldCatchUp(hasSucceeded, early);
+    internal bool IsFollowUpDue() =>
+        HaveCountsChanged || cluster.LostUnits.IsDue || cluster.Switches.HasNewFailure || FindRunningReads().Count > 0;
 
     /// <summary>Retries a failed read early once the quorum is back. It retries only once, because a read that fails
     /// for another reason would keep failing and add load.</summary>
-    private bool ShouldCatchUp(bool hasSucceeded, int earlyReads) =>
-        !hasSucceeded && earlyReads == 0 && Snapshot.LinearizableReadUp is true && !IsQuorumInDoubt;
+    internal bool ShouldCatchUp(LastPoll last) =>
+        last is { HasSucceeded: false, EarlyPolls: 0 } && Snapshot.LinearizableReadUp is true && !IsQuorumInDoubt;
 
     private bool HaveCountsChanged =>
         !IsQuorumInDoubt && CountAbnormalDisks() is { } counts && counts != _listedDiskCounts;
@@ -150,7 +59,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
                 && !Snapshot.Disks.ByHost[disk.Host].Any(record => record.Disk.Id == disk.Id)
             );
 
-    private Task<bool> ListDisksAsync(CancellationToken ct)
+    internal Task<bool> ListDisksAsync(CancellationToken ct)
     {
         if (_listing.IsCompleted)
         {
@@ -162,7 +71,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
 
     /// <summary>Follows up on each read of this round that can find a failed disk, as soon as that read ends. The
     /// leader's /stat response can arrive after those reads have started.</summary>
-    private async Task<bool> FollowUpDisksAsync(CancellationToken ct)
+    internal async Task<bool> FollowUpDisksAsync(CancellationToken ct)
     {
         if (HaveCountsChanged)
         {
@@ -194,7 +103,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
 
     /// <summary>True if the leader's disk counts changed, a blobnode reports an unlisted disk failure, or the repair
     /// progress is old: progress changes more often than the disk lists do.</summary>
-    private bool AreDisksDue()
+    internal bool AreDisksDue()
     {
         var due = Snapshot.At - config.SchedulerInterval + (config.PollInterval / 2);
         return HaveCountsChanged
@@ -226,7 +135,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     }
 
     /// <summary>Whether the list of live services predates a fault, or contradicts a probe or /stat.</summary>
-    private bool AreHeartbeatsDue()
+    internal bool AreHeartbeatsDue()
     {
         if (!Snapshot.Services.Services.TryGetValue(ServiceRecord.Blobnode, out var blobnodes))
         {
@@ -264,7 +173,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
 
     /// <summary>Whether to look for allocatable volumes early: the result is missing or outdated, or none was
     /// left.</summary>
-    private bool IsStockDue()
+    internal bool IsStockDue()
     {
         var (snapshot, statistics) = (Snapshot, Snapshot.RecentStatistics);
         if (!VolumeStock.IsNeeded(snapshot) || snapshot.CodeModes.Known.IsEmpty)
@@ -281,7 +190,7 @@ internal sealed class ReadSchedule(ClusterCollector cluster, ExporterConfig conf
     }
 
     /// <summary>While any volume can lose at most one more unit, volume scans run six times as often.</summary>
-    private bool IsScanDue() =>
+    internal bool IsScanDue() =>
         Snapshot is { VolumeScan: { } scan, At: var now }
         && scan.CountWithDataLeft(left => left <= 1) > 0
         && now - scan.At > config.VolumeScanInterval / 6;
