@@ -31,7 +31,7 @@ public sealed class CollectorFactory(TimeProvider time, RequestObserver? request
         var rules = new AnalysisSettings(config)
         {
             Role = cluster.Role,
-            SlowWriteSeconds = config.RuleSettings.SlowWriteSeconds,
+            Rules = config.RuleSettings,
             UnfoundMembers = cluster.UnfoundMembers,
             CommandFlags = cluster.CommandFlags,
             RunsInPods = cluster

@@ -5,16 +5,19 @@ public sealed record RuleSettings(ImmutableArray<RuleChange> Changes)
 {
     public static readonly RuleSettings Default = new([]);
 
-    /// <summary>The threshold of ClientsSlow, which the analysis applies; null for its default.</summary>
-    public double? SlowWriteSeconds =>
+    /// <summary>Returns the last number that is set for a key of an alert; null if there is none.</summary>
+    /// <param name="alert">The alert's name without its prefix, which a site may also write.</param>
+    public double? FindNumber(string alert, string key) =>
         double.TryParse(
             Changes
-                .LastOrDefault(change => change is { Alert: "ClientsSlow" or "ClustermgrClientsSlow", Key: "seconds" })
+                .LastOrDefault(change =>
+                    change.Key == key && (change.Alert == alert || change.Alert == $"Clustermgr{alert}")
+                )
                 ?.Value,
             CultureInfo.InvariantCulture,
-            out var seconds
+            out var number
         )
-            ? seconds
+            ? number
             : null;
 
     public bool Equals(RuleSettings? other) => other is not null && Changes.SequenceEqual(other.Changes);

@@ -10,8 +10,8 @@ public sealed record AnalysisSettings : PollSettings
 
     public ExporterRole Role { get; init; } = new CentralExporter();
 
-    /// <summary>The threshold of ClientsSlow; null for its default.</summary>
-    public double? SlowWriteSeconds { get; init; }
+    /// <summary>The analysis reads only the thresholds of tickets from this.</summary>
+    public RuleSettings Rules { get; init; } = RuleSettings.Default;
 
     public string UnfoundMembers { get; init; } = "";
 

@@ -1,3 +1,4 @@
+using Clustermgr.Analysis.Conditions;
 using Clustermgr.Collection;
 using Clustermgr.Configuration;
 using Clustermgr.Sources.Sidecars;
@@ -33,7 +34,9 @@ internal sealed class ClusterPoller(
     public bool Matches(ClusterConfig other, ExporterConfig otherConfig) =>
         cluster.Matches(other)
         && config.ToPollSettings() == otherConfig.ToPollSettings()
-        && config.RuleSettings.SlowWriteSeconds == otherConfig.RuleSettings.SlowWriteSeconds;
+        && ConditionKind.All.All(kind =>
+            kind.GetThreshold(config.RuleSettings) == kind.GetThreshold(otherConfig.RuleSettings)
+        );
 
     /// <summary>Polls until cancelled. All members of the cluster are polled at the same moment.</summary>
     public Task RunAsync(PollPhase phase, CancellationToken ct)

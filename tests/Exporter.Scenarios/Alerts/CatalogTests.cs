@@ -69,7 +69,7 @@ public sealed partial class CatalogTests
     public void TheManualAndTheChartListEachTicket()
     {
         const string Manual = "docs/alerting-reference.md";
-        var (rules, tickets) = (RuleFile.Parse(BuiltInRules.Read()), RuleFile.Parse(TicketRules.Read()));
+        var (rules, tickets) = (RuleFile.Parse(BuiltInRules.Read()), RuleFile.Parse(AlertFiles.TicketsText));
         var all = Matrix
             .Rules.All.Where(rule => rule.Severity == BuiltInRules.TicketSeverity && rule.Name != Ticket.AlertName)
             .Concat(Matrix.Tickets.All.Where(rule => rule.IsAlert))
@@ -82,6 +82,11 @@ public sealed partial class CatalogTests
                 .Matches(block.Text)
                 .Select(found => $"`{found.Groups[2]}: {found.Groups[1]}`")
                 .Distinct()
+                .Concat(
+                    rule.Kind?.Ticket?.Threshold is { } own
+                        ? [FormattableString.Invariant($"`{own.Name}: {own.Default}`")]
+                        : []
+                )
             select $"| [{rule.ShortName}](runbooks.md#{rule.Name.ToLowerInvariant()}) | {Format(rule.For)} | "
                 + $"{Format(rule.KeepFiringFor)} | {string.Join(", ", thresholds)} |\n";
         var text = AlertFiles.Text(Manual);

@@ -72,7 +72,7 @@ public sealed class ReleasedTests
     [MemberData(nameof(Versions))]
     public void ReleasedTicketsKeepTheirName(string version)
     {
-        var today = RuleTexts.ListAlerts(TicketRules.Read()).Select(alert => alert.Name[BuiltInRules.Prefix.Length..]);
+        var today = TicketRules.Shipped.All.Select(rule => rule.ShortName);
 
         Assert.NotEmpty(Lines($"{version}/tickets.txt"));
 

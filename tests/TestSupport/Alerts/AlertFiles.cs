@@ -9,9 +9,15 @@ internal static class AlertFiles
         ReleasedRules = "tests/Exporter.Tests/Released/2.0.0/clustermgr.rules.yaml",
         Tickets = "alerts/source/tickets.yaml";
 
+    /// <summary>tickets.yaml, followed by the tickets of conditions as Prometheus would need them written. The exporter
+    /// builds those rules without a text, and PromtoolTests compares the two.</summary>
+    public static string TicketsText { get; } =
+        TicketRules.Read()
+        + string.Concat(ConditionKind.All.Where(kind => kind.Ticket is not null).Select(FormatTicket));
+
     /// <summary>The alerts for Prometheus with the Watchdog, and then the tickets that the exporter decides.</summary>
     public static IReadOnlyList<YamlMappingNode> Alerts { get; } =
-    [.. ListAlerts(RulesWithWatchdog), .. ListAlerts(TicketRules.Read())];
+    [.. ListAlerts(RulesWithWatchdog), .. ListAlerts(TicketsText)];
 
     public static string RulesWithWatchdog => $"{Text(Rules)}\n{Text("alerts/source/watchdog.yaml")}";
 
@@ -57,4 +63,17 @@ internal static class AlertFiles
         from YamlMappingNode rule in list.List("rules")
         where rule.Children.ContainsKey("alert")
         select rule;
+
+    private static string FormatTicket(ConditionKind kind)
+    {
+        var (ticket, holds) = (kind.Ticket!, $"cluster:clustermgr_condition:best{{condition=\"{kind.Name}\"}}");
+        return $"""
+
+              - alert: {BuiltInRules.Prefix}{kind.ShortName}
+                expr: {(ticket.Bridges is { } range ? $"last_over_time({holds}[{range}])" : holds)} == 1
+                for: {ticket.For}
+                keep_firing_for: {ticket.KeepFiringFor}
+
+            """;
+    }
 }

@@ -11,7 +11,7 @@ internal sealed partial record PromtoolRules(ImmutableArray<ShippedRule> All)
     public static PromtoolRules Tickets { get; } =
         new([
             .. Shipped.With(Shipped.All.Where(rule => rule.Name.EndsWith(":ratio1d", StringComparison.Ordinal))).All,
-            .. Parse(TicketRules.Read()).All,
+            .. Parse(AlertFiles.TicketsText).All,
         ]);
 
     public IEnumerable<string> Alerts => All.Where(rule => rule.IsAlert).Select(rule => rule.Name);

@@ -18,7 +18,13 @@ internal static class Matrix
     public static AlertRules Rules { get; } = AlertRules.Parse(AlertFiles.Text(AlertFiles.Rules), AlertFiles.Rules);
 
     /// <summary>The rules by which the exporter decides the tickets about a cluster.</summary>
-    public static AlertRules Tickets { get; } = TicketRules.Parse(PromtoolRules.Tickets.Text);
+    public static AlertRules Tickets { get; } =
+        new([
+            .. AlertRules
+                .Parse(PromtoolRules.Tickets.Text, AlertFiles.Tickets)
+                .All.Where(rule => rule.Kind?.Ticket is null),
+            .. TicketRules.Shipped.All.Where(rule => rule.Kind?.Ticket is not null),
+        ]);
 
     public static IEnumerable<string> PageNames =>
         Rules.All.Where(rule => rule.Severity == BuiltInRules.PageSeverity).Select(rule => rule.ShortName);

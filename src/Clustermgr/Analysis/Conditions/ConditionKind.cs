@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using static Clustermgr.Analysis.Conditions.TicketCommand;
 using Role = Clustermgr.Analysis.Conditions.ConditionRole;
@@ -61,7 +62,13 @@ public sealed class ConditionKind
     public static readonly ConditionKind AccessNotMeasured = new(Role.Informational, new("18m", Bridges: "1m"));
     public static readonly ConditionKind ShardRequestsFail = new(ticket: new("5m", Bridges: "2m"));
     public static readonly ConditionKind WritesIncomplete = new(ticket: new("10m"));
-    public static readonly ConditionKind ClientsSlow = new(ticket: new("10m", KeepFiringFor: "2m", Seconds: 1));
+    public static readonly ConditionKind ClientsSlow = new(
+        ticket: new(
+            "10m",
+            KeepFiringFor: "2m",
+            Threshold: new("seconds", Default: 1, Min: 0.01, Max: 5, "seconds that a write takes")
+        )
+    );
     public static readonly ConditionKind NoBlobnodeAnswers = new() { IsFindingWithoutAlert = true };
     public static readonly ConditionKind ProxiesDown = new();
     public static readonly ConditionKind ServiceOffline = new();
@@ -158,6 +165,10 @@ public sealed class ConditionKind
     internal Condition Unknown { get; }
 
     public static ConditionKind? Find(string name) => ByName.GetValueOrDefault(name);
+
+    /// <summary>Returns the site's value of the ticket's threshold, or the default; null without a threshold.</summary>
+    public double? GetThreshold(RuleSettings rules) =>
+        Ticket?.Threshold is { } threshold ? rules.FindNumber(ShortName, threshold.Name) ?? threshold.Default : null;
 
     internal Condition Yes(params IEnumerable<Sentence> sentences) =>
         new(this, Subject.Cluster, ConditionState.Yes) { Sentences = [.. sentences] };

@@ -18,7 +18,7 @@ internal static class SlowClients
             return kind.Unknown;
         }
         // Only the bound of a bucket tells how many writes took longer.
-        var wanted = snapshot.Settings.SlowWriteSeconds ?? kind.Ticket!.Seconds;
+        var wanted = kind.GetThreshold(snapshot.Settings.Rules);
         var limit = Histogram.BoundsMs.Select(ms => ms / 1000.0).First(bound => bound >= wanted);
         if (
             writes.Count < TrafficWindow.EnoughRequests

@@ -14,4 +14,16 @@ public sealed record Subject(
 )
 {
     public static readonly Subject Cluster = new();
+
+    /// <summary>Reads the subject from an alert's labels.</summary>
+    /// <param name="getLabel">Returns "" for a label that the alert lacks.</param>
+    public static Subject FromLabels(Func<string, string> getLabel) =>
+        new(
+            getLabel("member"),
+            getLabel("peer"),
+            getLabel("host"),
+            getLabel("idc"),
+            getLabel("task") is { Length: > 0 } task ? task : getLabel("endpoint"),
+            getLabel("disk_id")
+        );
 }

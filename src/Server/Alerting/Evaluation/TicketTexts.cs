@@ -32,15 +32,7 @@ internal sealed class TicketTexts(ClusterAnalysis analysis, AlertTemplateGlobals
         var own = ticket.Rule.Annotations.ToDictionary();
         var labels = ticket.Labels;
         var name = own.Remove("condition", out var named) ? named.Text : labels["condition"];
-        var task = labels["task"].Length > 0 ? labels["task"] : labels["endpoint"];
-        var subject = new Subject(
-            labels["member"],
-            labels["peer"],
-            labels["host"],
-            labels["idc"],
-            task,
-            labels["disk_id"]
-        );
+        var subject = Subject.FromLabels(label => labels[label]);
         var found = _texts[(name, subject)].FirstOrDefault();
         if (found is null && !analysis.Diagnosis.CanDecide && ticket.Texts is { } last)
         {

@@ -29,7 +29,7 @@ internal static class BuiltInRules
         var rules = TicketRules.Combine(
             [.. all.Where(rule => !TicketRules.NotEvaluated.Contains(rule.Name))],
             all.Single(rule => rule.Name == Ticket.AlertName),
-            TicketRules.Parse(TicketRules.Read())
+            TicketRules.Shipped
         );
         return MarkPages(rules, ExporterConfig.DefaultPageSeverities);
     });

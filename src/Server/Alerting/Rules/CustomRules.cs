@@ -65,7 +65,7 @@ internal static partial class CustomRules
             }
             editor.Apply(change);
         }
-        return Parse(config.Rules?.Text ?? $"{editor.Rules}", ofFile, editor.ParseTickets());
+        return Parse(config.Rules?.Text ?? $"{editor.Rules}", ofFile, editor.GetTickets());
     }
 
     /// <summary>Parses a rules file. Rules that the exporter cannot evaluate are skipped with a warning.</summary>

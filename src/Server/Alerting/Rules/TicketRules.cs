@@ -1,6 +1,8 @@
 using Clustermgr.Analysis.Conditions;
+using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.RuleEngine;
+using ClustermgrExporter.RuleEngine.PromQl;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Alerting.Rules;
@@ -19,11 +21,20 @@ internal static class TicketRules
 
     private const string File = "tickets.yaml";
 
-    /// <summary>Returns tickets.yaml, followed by a rule for each ticket that <see cref="ConditionKind"/>
-    /// declares.</summary>
-    public static string Read() => EmbeddedFile.Read(File) + string.Concat(ConditionKind.All.Select(Format));
+    /// <summary>The rule of each ticket that a row of <see cref="ConditionKind"/> declares.</summary>
+    private static readonly ImmutableArray<Rule> OfConditions =
+    [
+        .. ConditionKind.All.Where(kind => kind.Ticket is not null).Select(kind => CreateRule(kind, kind.Ticket!)),
+    ];
 
-    public static AlertRules Parse(string text) => AlertRules.Parse(text, File);
+    public static AlertRules Shipped => field ??= Load(Read());
+
+    /// <summary>Returns tickets.yaml: the tickets that need numbers over time.</summary>
+    public static string Read() => EmbeddedFile.Read(File);
+
+    /// <summary>Returns the rules of all tickets.</summary>
+    /// <param name="text">That of <see cref="Read"/>, with the site's thresholds.</param>
+    public static AlertRules Load(string text) => new([.. AlertRules.Parse(text, File).All, .. OfConditions]);
 
     /// <summary>Returns what the exporter evaluates: the rules for Prometheus, and the tickets.</summary>
     /// <param name="delivery">The rule of ClustermgrTicket. A site that has dropped it gets no tickets.</param>
@@ -48,26 +59,28 @@ internal static class TicketRules
         return new([.. own, .. added]) { Tickets = new(delivery.Labels, [.. added.Select(rule => rule.Name)]) };
     }
 
-    private static string Format(ConditionKind kind)
+    /// <summary>Builds the rule <c>best{condition="NAME"} == 1</c>. If the ticket bridges gaps, the series is read with
+    /// last_over_time.</summary>
+    private static Rule CreateRule(ConditionKind kind, TicketSettings ticket)
     {
-        if (kind.Ticket is not { } ticket)
-        {
-            return "";
-        }
-        var holds = $"cluster:clustermgr_condition:best{{condition=\"{kind.Name}\"}}";
-        var threshold = ticket.Seconds is { } seconds
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"\n    # The condition compares with {seconds} # threshold: seconds"
-            )
-            : "";
-        return $"""
+        var condition = new Selector(
+            "cluster:clustermgr_condition:best",
+            [new("condition", name => name == kind.Name, kind.Name)],
+            offset: 0
+        );
+        Expression state = ticket.Bridges is { } range
+            ? new RangeExpression("last_over_time", condition, Parse(range).TotalSeconds)
+            : condition;
+        return new(
+            BuiltInRules.Prefix + kind.ShortName,
+            IsAlert: true,
+            new BinaryExpression("==", state, new NumberExpression(1), Matching.AllLabels, returnsBool: false),
+            Parse(ticket.For),
+            Parse(ticket.KeepFiringFor),
+            Labels: [],
+            Annotations: []
+        );
 
-              - alert: {BuiltInRules.Prefix}{kind.ShortName}{threshold}
-                expr: {(ticket.Bridges is { } range ? $"last_over_time({holds}[{range}])" : holds)} == 1
-                for: {ticket.For}
-                keep_firing_for: {ticket.KeepFiringFor}
-
-            """;
+        static TimeSpan Parse(string duration) => DurationText.ParseUnbounded(duration)!.Value;
     }
 }

@@ -88,14 +88,7 @@ internal sealed record Alert(string Name, Severity Severity, string Subject, str
     public Alert Link(ClusterAnalysis analysis)
     {
         var (name, key) = (GetLabel("condition"), PageKey);
-        var subject = new Subject(
-            GetLabel("member"),
-            GetLabel("peer"),
-            GetLabel("host"),
-            GetLabel("idc"),
-            GetLabel("task"),
-            GetLabel("disk_id")
-        );
+        var subject = Clustermgr.Analysis.Conditions.Subject.FromLabels(GetLabel);
         var condition = analysis.Diagnosis.Holding.FirstOrDefault(held =>
             held.Kind.Name == name && held.Subject == subject
         ) ?? Kind?.No;

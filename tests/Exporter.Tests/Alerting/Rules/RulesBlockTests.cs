@@ -170,9 +170,9 @@ public sealed class RulesBlockTests : IDisposable
             var loaded = Load($"rules: {{ set: {{ {alert}: {{ {name}: {value} }} }} }}");
 
             Assert.Empty(loaded.Errors.Concat(loaded.Warnings));
-            if (alert == "ClientsSlow")
+            if (ConditionKind.All.SingleOrDefault(kind => kind.ShortName == alert) is { Ticket: not null } condition)
             {
-                Assert.Equal(bound, loaded.Config!.RuleSettings.SlowWriteSeconds); // its condition applies it
+                Assert.Equal(bound, condition.GetThreshold(loaded.Config!.RuleSettings));
                 continue;
             }
             var (shipped, changed) = Assert.Single(

@@ -1,6 +1,7 @@
 using Clustermgr.Configuration;
 using Clustermgr.Formatting;
 using ClustermgrExporter.Formatting;
+using ClustermgrExporter.RuleEngine;
 using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Alerting.Rules.Editing;
@@ -10,13 +11,13 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
 {
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(30);
 
-    /// <summary>The exporter decides the tickets by these rules.</summary>
-    private readonly RuleFile _tickets = RuleFile.Parse(TicketRules.Read());
+    /// <summary>The thresholds of tickets.yaml are part of its expressions, so they are changed in the text.</summary>
+    private readonly RuleFile _ticketFile = RuleFile.Parse(TicketRules.Read());
 
     private readonly HashSet<string> _dropped = [];
 
-    /// <summary>The durations that the configuration sets for the alert Ticket, by their key.</summary>
-    private readonly Dictionary<string, TimeSpan> _addedToTickets = [];
+    /// <summary>The durations that are set for tickets. Those of the alert Ticket are added to every ticket.</summary>
+    private readonly Dictionary<(string Alert, string Key), TimeSpan> _ticketDurations = [];
 
     /// <summary>Whether the rules get the alert that always fires.</summary>
     public bool AddsWatchdog { get; init; }
@@ -27,19 +28,21 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
 
     public static bool IsSeverity(string text) => SeverityText().IsMatch(text);
 
-    /// <summary>Whether the name is that of a ticket which Prometheus only delivers.</summary>
-    private bool IsTicket(string name) => _tickets.Find(name) is not null;
+    /// <summary>The tickets that the exporter decides, and that Prometheus only delivers.</summary>
+    private IEnumerable<Rule> Tickets =>
+        TicketRules.Shipped.All.Where(rule => rule.IsAlert && !_dropped.Contains(rule.Name));
 
     /// <summary>Whether the change leaves the rules of Prometheus as they are.</summary>
-    public bool IsForExporter(RuleChange change) => IsTicket(change.Alert) || DelaysAllTickets(change);
+    public bool IsForExporter(RuleChange change) => FindTicket(change.Alert) is not null || DelaysAllTickets(change);
 
-    public AlertRules ParseTickets() =>
+    public AlertRules GetTickets() =>
         new(
-            from rule in TicketRules.Parse($"{_tickets}").All
+            from rule in TicketRules.Load($"{_ticketFile}").All
+            where !_dropped.Contains(rule.Name)
             select rule with
             {
-                For = rule.For + _addedToTickets.GetValueOrDefault("for"),
-                KeepFiringFor = rule.KeepFiringFor + _addedToTickets.GetValueOrDefault("keep_firing_for"),
+                For = GetDuration(rule, "for", rule.For),
+                KeepFiringFor = GetDuration(rule, "keep_firing_for", rule.KeepFiringFor),
             }
         );
 
@@ -49,20 +52,22 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
         {
             return;
         }
-        var file = IsTicket(change.Alert) ? _tickets : Rules;
-        if (file.Find(change.Alert) is not { } alert)
+        var ticket = FindTicket(change.Alert);
+        if ((ticket?.ShortName ?? Rules.Find(change.Alert)) is not { } alert)
         {
-            var known = Rules.Alerts.Concat(_tickets.Alerts);
+            var known = Rules.Alerts.Concat(Tickets.Select(rule => rule.ShortName));
             var hint = WordSuggestion.Hint(change.Alert, known, "the runbooks list them all");
             fail(change, $"{change.Origin.Split(' ')[0]}: there is no alert {Quoted.From(change.Alert)}{hint}");
             return;
         }
         var error = change.Key switch
         {
-            null => Drop(file, alert, change),
-            "for" or "keep_firing_for" => SetDuration(file, alert, change),
-            "severity" => SetSeverity(file, alert, change.Value),
-            _ => SetThreshold(file, alert, change),
+            null => Drop(alert, change),
+            "for" or "keep_firing_for" => SetDuration(alert, ticket, change),
+            "severity" when ticket is not null =>
+                "all tickets have the severity of the alert Ticket; set that, or route by the label ticket",
+            "severity" => SetSeverity(alert, change.Value),
+            _ => SetThreshold(ticket is null ? Rules : _ticketFile, alert, change),
         };
         if (error is not null)
         {
@@ -74,9 +79,19 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
     public static bool DelaysAllTickets(RuleChange change) =>
         change is { Alert: "Ticket" or Ticket.AlertName, Key: "for" or "keep_firing_for", Line: > 0 };
 
-    private string? Drop(RuleFile file, string alert, RuleChange change)
+    private Rule? FindTicket(string name) =>
+        Tickets.FirstOrDefault(rule => name == rule.Name || name == rule.ShortName);
+
+    private TimeSpan GetDuration(Rule ticket, string key, TimeSpan shipped) =>
+        _ticketDurations.GetValueOrDefault((ticket.ShortName, key), shipped)
+        + _ticketDurations.GetValueOrDefault((nameof(Ticket), key));
+
+    private string? Drop(string alert, RuleChange change)
     {
-        file.Drop(alert);
+        if (FindTicket(alert) is null)
+        {
+            Rules.Drop(alert);
+        }
         _dropped.UnionWith([alert, BuiltInRules.Prefix + alert]);
         if (alert == "Watchdog")
         {
@@ -89,7 +104,8 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
         return null;
     }
 
-    private string? SetDuration(RuleFile file, string alert, RuleChange change)
+    /// <param name="ticket">Null for a rule of Prometheus.</param>
+    private string? SetDuration(string alert, Rule? ticket, RuleChange change)
     {
         if (DurationText.ParseUnbounded(change.Value) is not { } duration || duration > MaxDuration)
         {
@@ -101,7 +117,7 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
         }
         if (DelaysAllTickets(change))
         {
-            _addedToTickets[change.Key!] = duration;
+            _ticketDurations[(alert, change.Key!)] = duration;
             return null;
         }
         if ((alert, change.Key) == ("CommitWentBack", "for") && duration >= TimeSpan.FromHours(1))
@@ -111,7 +127,7 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
                 $"{change.Origin}: the alert compares with the last hour, and will never fire; choose less than 1h"
             );
         }
-        if (change.Key == "for" && file.Get(alert).For is { } shipped && duration < shipped)
+        if (change.Key == "for" && (ticket?.For ?? Rules.Get(alert).For) is { } shipped && duration < shipped)
         {
             warn(
                 change,
@@ -119,21 +135,24 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
                     + "a change of the leader takes 36 s, a restart of a member minutes"
             );
         }
-        file.Change(alert, block => block.WithDuration(change.Key!, DurationText.Format(duration)));
+        if (ticket is null)
+        {
+            Rules.Change(alert, block => block.WithDuration(change.Key!, DurationText.Format(duration)));
+        }
+        else
+        {
+            _ticketDurations[(alert, change.Key!)] = duration;
+        }
         return null;
     }
 
-    private string? SetSeverity(RuleFile file, string alert, string severity)
+    private string? SetSeverity(string alert, string severity)
     {
-        if (IsTicket(alert))
-        {
-            return "all tickets have the severity of the alert Ticket; set that, or route by the label ticket";
-        }
         if (!IsSeverity(severity))
         {
             return $"that is not a severity; write {alert}.severity=warning";
         }
-        file.Change(alert, block => block.WithSeverity(severity));
+        Rules.Change(alert, block => block.WithSeverity(severity));
         return null;
     }
 
@@ -151,6 +170,7 @@ internal sealed partial class RuleEditor(Action<RuleChange, string> fail, Action
         {
             return error;
         }
+        // The file has no rule for the ticket of a condition. The condition reads the number from the configuration.
         file.Change(alert, block => block.WithThreshold(threshold, number.Result!));
         return null;
     }

@@ -1,7 +1,9 @@
+using Clustermgr.Analysis.Conditions;
+
 namespace ClustermgrExporter.Alerting.Rules.Editing;
 
-/// <summary>The adjustable thresholds. Their default values exist only in the rules file, where a comment such
-/// as "# threshold: days" follows the number.</summary>
+/// <summary>The adjustable thresholds. A row of <see cref="ConditionKind"/> declares its own. The defaults of
+/// the others exist only in the rules files, where a comment such as "# threshold: days" follows the number.</summary>
 internal static class RuleThresholds
 {
     public static readonly ImmutableArray<RuleThreshold> All =
@@ -18,8 +20,11 @@ internal static class RuleThresholds
         new("TermChurn", "elections", 2, 1000, "elections in 15 minutes", Whole: true),
         new("CertificateExpires", "days", 0.1, 365, "days until it expires"),
         new("ExporterCertificateExpires", "days", 0.1, 365, "days until it expires"),
-        new("ClientsSlow", "seconds", 0.01, 5, "seconds that a write takes"),
         new("StaleData", "seconds", 60, 86400, "seconds"),
         new("ExporterAbsent", "clusters", 3, 100_000, "clusters", Whole: true),
+        .. from kind in ConditionKind.All
+        let threshold = kind.Ticket?.Threshold
+        where threshold is not null
+        select new RuleThreshold(kind.ShortName, threshold.Name, threshold.Min, threshold.Max, threshold.Unit),
     ];
 }
