@@ -6,6 +6,8 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Admin;
 
+/// <summary>Refuses a write unless the members have a quorum, a leader with a peer list, and form one
+/// cluster.</summary>
 public static class QuorumGuard
 {
     private const string TwoClustersHint = "they belong to two clusters; name members of one only";

@@ -1,5 +1,6 @@
 namespace ClustermgrSimulator;
 
+/// <summary>The faults and changes that a test can apply to a simulated cluster's disks, hosts and switches.</summary>
 public static class ContentActions
 {
     extension(SimulatedCluster cluster)

@@ -1,5 +1,6 @@
 namespace ClustermgrSimulator;
 
+/// <summary>The faults and changes that a test can apply to a simulated cluster's members.</summary>
 public static class MemberActions
 {
     extension(SimulatedCluster cluster)

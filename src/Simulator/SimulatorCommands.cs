@@ -1,5 +1,6 @@
 namespace ClustermgrSimulator;
 
+/// <summary>Parses and runs the commands of the demo's console, which the tests use too.</summary>
 public static class SimulatorCommands
 {
     private const double MaxSkewSeconds = 86_400;

@@ -7,6 +7,7 @@ using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Admin.Disks;
 
+/// <summary>What the volumes on some disks will face if those disks are repaired or dropped.</summary>
 public sealed class VolumeImpactForecast
 {
     private const int MaxFailures = 3;

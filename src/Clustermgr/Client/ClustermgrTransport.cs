@@ -5,6 +5,7 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Client;
 
+/// <summary>Creates the HTTP connections to a cluster's processes.</summary>
 public static class ClustermgrTransport
 {
     public const int MaxHeadersKib = 16;

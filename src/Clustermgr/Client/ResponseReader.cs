@@ -2,6 +2,7 @@ using Clustermgr.Parsing;
 
 namespace Clustermgr.Client;
 
+/// <summary>Reads a response's body within a size limit, and turns it into a value or a failure.</summary>
 internal static class ResponseReader
 {
     /// <summary>Far above the size of a /stat, so that lack of memory is never blamed on a healthy member.</summary>

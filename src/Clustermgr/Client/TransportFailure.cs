@@ -5,6 +5,7 @@ using Clustermgr.Configuration;
 
 namespace Clustermgr.Client;
 
+/// <summary>Turns the exception of a failed request into an outcome and an error text.</summary>
 public static class TransportFailure
 {
     internal const string ClientRejected = "it rejects the exporter's client certificate; renew or set tls.cert_file";

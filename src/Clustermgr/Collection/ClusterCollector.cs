@@ -11,6 +11,7 @@ using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Sends the requests to one cluster's members, and holds the collector of each source.</summary>
 public sealed class ClusterCollector(
     ImmutableArray<ClustermgrClient> clients,
     ClusterState state,

@@ -10,6 +10,7 @@ using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Builds a cluster's first analysis, its collectors and its transports from the configuration.</summary>
 public sealed class CollectorFactory(TimeProvider time, RequestObserver? requestObserver = null)
 {
     private readonly ProbeBudget _probeBudget = new();

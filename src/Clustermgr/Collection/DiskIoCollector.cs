@@ -9,6 +9,7 @@ using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Reads the counters of each disk from the blobnodes, to find disks that are hung, slow or corrupt.</summary>
 public sealed class DiskIoCollector(
     PollSettings config,
     ProbeClient client,

@@ -9,6 +9,7 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Lists the disks that clustermgr has as normal, with their chunks.</summary>
 public sealed class NormalDiskCollector(ClusterCollector cluster)
 {
     private const int MaxDiskFailures = 3;

@@ -8,6 +8,7 @@ using Clustermgr.Timing;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Probes the blobnodes, proxies and schedulers, within the budget that all clusters share.</summary>
 public sealed class ProbeCollector(
     ClusterConfig cluster,
     PollSettings config,

@@ -8,6 +8,7 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Reads the task switches. These reads also show whether the cluster has a quorum.</summary>
 public sealed class SwitchCollector(ClusterCollector cluster)
 {
     /// <summary>A second connection is opened only if reading all switches takes longer than this. A thousand extra

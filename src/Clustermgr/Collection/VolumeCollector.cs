@@ -4,6 +4,7 @@ using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Collection;
 
+/// <summary>Lists volumes: all of them for the scan, or enough to know whether any can be allocated.</summary>
 public sealed class VolumeCollector(ClusterCollector cluster)
 {
     /// <summary>The newest 10,000 volumes. Older volumes rarely have free space, so they are read slowly, and only

@@ -3,6 +3,7 @@ using Clustermgr.Formatting;
 
 namespace Clustermgr.Parsing;
 
+/// <summary>Parses a response's JSON within limits on depth and memory.</summary>
 internal static class JsonBody
 {
     public const string TooLargeForHeap = "the body is too large for the exporter's memory limit";

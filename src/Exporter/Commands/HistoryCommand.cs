@@ -9,6 +9,7 @@ using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands;
 
+/// <summary>The command history, which prints the incidents and changes that an exporter has recorded.</summary>
 internal static class HistoryCommand
 {
     public static Command Create()

@@ -9,6 +9,7 @@ using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands;
 
+/// <summary>The command runbook, which prints an alert's runbook with a cluster's addresses filled in.</summary>
 internal static partial class RunbookCommand
 {
     private const string HowToFindATicket = """

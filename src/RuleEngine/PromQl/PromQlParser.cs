@@ -1,5 +1,6 @@
 namespace ClustermgrExporter.RuleEngine.PromQl;
 
+/// <summary>Parses the part of PromQL that the rule engine can evaluate.</summary>
 internal sealed class PromQlParser(string text)
 {
     /// <summary>Parsing and evaluating are recursive, and a stack overflow would end the process.</summary>

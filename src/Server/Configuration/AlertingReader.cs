@@ -3,6 +3,7 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 
+/// <summary>Reads the block alerting of the configuration.</summary>
 internal sealed partial class AlertingReader(ConfigContext context)
 {
     private const int MaxAlertmanagers = 20;

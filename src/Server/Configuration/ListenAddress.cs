@@ -2,6 +2,7 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 
+/// <summary>A place to listen on: a host and port, a Unix socket, or a socket from systemd.</summary>
 /// <param name="EndPoints">The TCP endpoints; empty for all IPv4 and IPv6 addresses.</param>
 /// <param name="Port">The TCP port; 0 for any free port.</param>
 internal sealed record ListenAddress(ImmutableArray<IPEndPoint> EndPoints, int Port)

@@ -4,6 +4,7 @@ using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 
+/// <summary>Reads the top level of the configuration file, and hands each block to its reader.</summary>
 internal static class RootReader
 {
     private const int MaxClusters = 10_000;

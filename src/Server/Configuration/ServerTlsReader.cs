@@ -4,6 +4,7 @@ using Clustermgr.Formatting;
 
 namespace ClustermgrExporter.Configuration;
 
+/// <summary>Reads the block tls_server_config of the web configuration.</summary>
 internal sealed class ServerTlsReader(string folder, DateTimeOffset now)
 {
     private const string Inline =

@@ -2,6 +2,7 @@ using Clustermgr.Configuration;
 
 namespace ClustermgrExporter.Discovery;
 
+/// <summary>Replaces the DNS names in a cluster's configuration with the addresses that they resolve to.</summary>
 internal static class MemberExpansion
 {
     /// <param name="known">Returns the last known members of a DNS name, and the failure of its latest lookup.</param>

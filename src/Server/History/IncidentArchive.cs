@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace ClustermgrExporter.History;
 
+/// <summary>Holds the recorded incidents of all clusters, within limits on age and size.</summary>
 internal sealed class IncidentArchive(TimeProvider time)
 {
     public const int MaxBytes = 24 << 20,

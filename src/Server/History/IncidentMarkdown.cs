@@ -4,6 +4,7 @@ using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.History;
 
+/// <summary>Puts a recorded incident into words: its facts and its timeline.</summary>
 internal static partial class IncidentMarkdown
 {
     /// <summary>The precision of an incident's end time: the 10 s evaluation interval plus a margin.</summary>

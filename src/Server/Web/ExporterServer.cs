@@ -14,6 +14,7 @@ using Serilog.Context;
 
 namespace ClustermgrExporter.Web;
 
+/// <summary>The exporter's own HTTP server, with its listeners and their limits.</summary>
 internal sealed class ExporterServer(WebApplication running) : IAsyncDisposable
 {
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(3);

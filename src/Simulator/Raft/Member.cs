@@ -20,6 +20,7 @@ internal enum Process
     Running,
 }
 
+/// <summary>The state of one simulated clustermgr member: its process, its network and its raft log.</summary>
 internal sealed class Member(ulong id, string httpHost, string raftHost)
 {
     private const int RaftPortOffset = 10110 - 9998;

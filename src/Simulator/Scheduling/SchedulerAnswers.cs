@@ -1,5 +1,6 @@
 namespace ClustermgrSimulator.Scheduling;
 
+/// <summary>Builds the responses of a simulated scheduler.</summary>
 internal sealed class SchedulerAnswers(SimulationState state)
 {
     private const int Minutes = TaskCounts.Minutes;

@@ -6,6 +6,8 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Conditions;
 
+/// <summary>Decides the conditions about clients: rejected writes, failing requests, canaries and access
+/// services.</summary>
 internal static class ClientConditions
 {
     /// <summary>Decides whether writes are rejected: for the cluster, or in a sidecar only for its own

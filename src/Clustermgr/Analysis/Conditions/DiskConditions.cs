@@ -7,6 +7,8 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Conditions;
 
+/// <summary>Decides the conditions about the disks of each IDC: expired disks, spare disks and room for
+/// repairs.</summary>
 internal static class DiskConditions
 {
     public static IEnumerable<Condition> Find(DiskAnalysis analysis) =>

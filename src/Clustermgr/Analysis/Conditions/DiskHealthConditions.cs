@@ -9,6 +9,7 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Analysis.Conditions;
 
+/// <summary>Decides the conditions about single disks that are hung, slow, corrupt or failed.</summary>
 internal static class DiskHealthConditions
 {
     /// <summary>Keeps a disk condition true long enough to be scraped and to page. The repair of a nearly empty disk

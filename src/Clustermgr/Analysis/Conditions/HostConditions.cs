@@ -6,6 +6,7 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Conditions;
 
+/// <summary>Decides the conditions about blobnodes, proxies and schedulers from their liveness.</summary>
 internal static class HostConditions
 {
     public static IEnumerable<Condition> Find(ClientAnalysis clients) =>

@@ -7,6 +7,7 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Conditions;
 
+/// <summary>Decides the conditions about single members and raft peers.</summary>
 internal static class MemberConditions
 {
     public static IEnumerable<Condition> Find(MemberAnalysis analysis, MemberAnalysis whole)

@@ -10,6 +10,8 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Analysis.Conditions;
 
+/// <summary>Decides the conditions about background tasks: their switches, their scheduler and their
+/// progress.</summary>
 internal static class TaskConditions
 {
     /// <summary>A lost blob may not be tried again for hours, so no error does not mean that it is back.</summary>

@@ -7,6 +7,8 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Conditions;
 
+/// <summary>Decides the conditions about volumes: whether any can be allocated, and how close data is to being
+/// lost.</summary>
 internal static class VolumeConditions
 {
     public static IEnumerable<Condition> Find(ClientAnalysis analysis, VolumeAnalysis volumes) =>

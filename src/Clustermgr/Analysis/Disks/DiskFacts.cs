@@ -7,6 +7,7 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Disks;
 
+/// <summary>The counts of disks, hosts and space that follow from the leader's statistics.</summary>
 public static class DiskFacts
 {
     public static IEnumerable<(string Type, SpaceReading Space)> NodeTypes(StatReading? leader)

@@ -4,6 +4,7 @@ using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Analysis.Disks;
 
+/// <summary>The measured health of all disks of a cluster, from the counters of their blobnodes.</summary>
 public sealed class DiskHealths
 {
     private const int MinPeers = 4;

@@ -7,6 +7,7 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Analysis.Disks;
 
+/// <summary>Tells how far each repair or drop has come, how long it will take, and why it waits.</summary>
 public static class ProgressFacts
 {
     private static readonly TimeSpan RepairBeginsWithin = TimeSpan.FromMinutes(1);

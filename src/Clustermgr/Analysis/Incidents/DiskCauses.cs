@@ -6,6 +6,7 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Analysis.Incidents;
 
+/// <summary>Finds the faults of single disks, with their remediation.</summary>
 internal static class DiskCauses
 {
     public static IEnumerable<Fault> FindHung(ConditionAnalysis analysis) =>

@@ -6,6 +6,7 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Incidents;
 
+/// <summary>Finds the faults of blobnodes, proxies and whole IDCs, with their remediation.</summary>
 internal static class HostCauses
 {
     public static IEnumerable<Fault> FindDeadIdcs(ConditionAnalysis analysis)

@@ -5,6 +5,7 @@ using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Incidents;
 
+/// <summary>Groups the conditions that hold into incidents, each with its cause, impact and remediation.</summary>
 public static class IncidentFinder
 {
     /// <summary>A condition without a known cause may be transient, so it opens an incident only after this

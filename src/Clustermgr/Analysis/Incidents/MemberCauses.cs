@@ -9,6 +9,7 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Incidents;
 
+/// <summary>Finds the faults of members and of the quorum, with their remediation.</summary>
 internal static class MemberCauses
 {
     /// <summary>The duration of a normal election, including the time until the new leader responds.</summary>

@@ -2,6 +2,7 @@ using Clustermgr.Formatting;
 
 namespace Clustermgr.Analysis.Incidents;
 
+/// <summary>One thing for the operator to do, and the sentence that says so.</summary>
 /// <param name="Targets">The members, hosts, disks or IDCs to act on; empty if unknown. For
 /// <see cref="RemediationAction.Wait"/>, the reason for waiting.</param>
 public sealed record RemediationStep(RemediationAction Action, params ImmutableArray<string> Targets)

@@ -9,6 +9,7 @@ using Clustermgr.Sources.Switches;
 
 namespace Clustermgr.Analysis.Incidents;
 
+/// <summary>Finds why a repair or drop does not advance, with the remediation.</summary>
 internal static class RepairCauses
 {
     public static IEnumerable<Fault> FindSwitchedOff(ConditionAnalysis analysis) =>

@@ -6,6 +6,7 @@ using Clustermgr.Sources.Hosts;
 
 namespace Clustermgr.Analysis.Incidents;
 
+/// <summary>Finds why clients fail while members and hosts work: space, volumes, Kafka or an access service.</summary>
 internal static class StorageCauses
 {
     /// <summary>Clients take up to this long to resume using a process that has recovered.</summary>

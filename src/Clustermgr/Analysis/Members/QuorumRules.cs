@@ -5,6 +5,7 @@ using Clustermgr.Sources.Stat;
 
 namespace Clustermgr.Analysis.Members;
 
+/// <summary>Counts the voters that work, and tells how many more the cluster can lose.</summary>
 public static class QuorumRules
 {
     /// <summary>With a margin: a leader reports a dead peer as active, and may serve reads, for up to 20 s.</summary>

@@ -8,6 +8,7 @@ using Clustermgr.Sources.Volumes;
 
 namespace Clustermgr.Analysis.Volumes;
 
+/// <summary>How many more units the worst volumes can lose, by a count or by a worst-case estimate.</summary>
 /// <param name="Disks">The unavailable disks, by disk id.</param>
 /// <param name="Losses">The groups of damaged volumes, worst first.</param>
 /// <param name="UnknownReason">The reason why the real risk may be higher; null if the risk is known.</param>

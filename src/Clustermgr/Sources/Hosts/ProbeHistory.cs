@@ -2,6 +2,7 @@ using Clustermgr.Sources.Disks;
 
 namespace Clustermgr.Sources.Hosts;
 
+/// <summary>What the recent probes of one process have shown.</summary>
 public sealed record ProbeHistory
 {
     public static readonly ProbeHistory None = new();

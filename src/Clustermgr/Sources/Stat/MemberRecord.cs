@@ -2,6 +2,7 @@ using Clustermgr.Client;
 
 namespace Clustermgr.Sources.Stat;
 
+/// <summary>The last response of one member to /stat, and what the earlier polls have shown of it.</summary>
 public sealed record MemberRecord : ISourceRecord
 {
     public required string Name { get; init; }

@@ -2,6 +2,7 @@ using Clustermgr.Client;
 
 namespace Clustermgr.Sources.Stat;
 
+/// <summary>Applies a member's response to /stat to the snapshot.</summary>
 public static class StatUpdates
 {
     extension(ClusterSnapshot before)

@@ -8,6 +8,8 @@ namespace ClustermgrExporter.Commands.Admin;
 /// <summary>Prints the output of a read command and returns the exit code. At least one member has responded.</summary>
 internal delegate Task<int> ShowCluster(AdminSession session, ClusterView view, bool json, CancellationToken ct);
 
+/// <summary>The frame of each command that reads or changes one cluster: its flags, its session and its
+/// errors.</summary>
 internal static class AdminCommand
 {
     public static Command CreateRead(string name, string description, ShowCluster show) =>

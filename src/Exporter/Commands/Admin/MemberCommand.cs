@@ -4,6 +4,7 @@ using Clustermgr.Sources.Stat;
 
 namespace ClustermgrExporter.Commands.Admin;
 
+/// <summary>The command member, which lists, adds and removes raft members.</summary>
 internal static class MemberCommand
 {
     /// <summary>The task switch that is read to check the quorum. Any switch would do.</summary>

@@ -5,6 +5,7 @@ using Clustermgr.Sources.Switches;
 
 namespace ClustermgrExporter.Commands.Admin;
 
+/// <summary>The command task, which lists and sets the switches of background tasks.</summary>
 internal static class TaskCommand
 {
     public static Command Create() =>

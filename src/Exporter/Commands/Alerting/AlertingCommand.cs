@@ -7,6 +7,7 @@ using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Alerting;
 
+/// <summary>The command alerting, which sends an example alert, or prints the notification template.</summary>
 internal static class AlertingCommand
 {
     private const string Name = "ClustermgrTest";

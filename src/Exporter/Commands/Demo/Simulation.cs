@@ -7,6 +7,7 @@ using ClustermgrSimulator.Scenarios;
 
 namespace ClustermgrExporter.Commands.Demo;
 
+/// <summary>Runs simulated clusters on local ports, and takes commands for them from the console.</summary>
 internal sealed class Simulation(List<RunningCluster> clusters, SimulatorServer server) : IAsyncDisposable
 {
     public IReadOnlyList<RunningCluster> Running => clusters;

@@ -7,6 +7,7 @@ using ClustermgrExporter.Commands.Admin;
 
 namespace ClustermgrExporter.Commands.Disks;
 
+/// <summary>The command disk with its subcommand list, and the reading of all disks that disk show uses too.</summary>
 internal static class DiskCommand
 {
     private const int DisksPerLine = 2000;

@@ -5,6 +5,7 @@ using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Disks;
 
+/// <summary>Formats the output of disk list.</summary>
 internal sealed class DiskListing(string cluster, DiskInventory inventory, DiskListOptions options)
 {
     private readonly ImmutableArray<ListedDisk> _disks = options.Select(inventory);

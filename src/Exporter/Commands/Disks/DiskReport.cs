@@ -10,6 +10,7 @@ using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Disks;
 
+/// <summary>Gathers and formats what disk show says about one disk.</summary>
 /// <param name="Since">When the disk's state began; null if that is not known.</param>
 /// <param name="Units">The number of volume units still on the disk; null if they cannot be counted.</param>
 /// <param name="Outlook">The progress of the disk's repair or drop; empty if neither is running.</param>

@@ -6,6 +6,7 @@ using ClustermgrExporter.Terminal;
 
 namespace ClustermgrExporter.Commands.Disks;
 
+/// <summary>The command disk show, which describes one disk and can follow its repair.</summary>
 internal static class DiskShowCommand
 {
     public static Command Create()

@@ -4,6 +4,7 @@ using ClustermgrExporter.Commands.Admin;
 
 namespace ClustermgrExporter.Commands.Disks;
 
+/// <summary>The commands that change a disk's state: broken, readonly and drop.</summary>
 internal static class DiskWriteCommands
 {
     private const string Source = "--config.file=exporter.yaml --cluster=prod-z0";

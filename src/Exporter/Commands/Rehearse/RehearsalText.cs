@@ -4,6 +4,7 @@ using ClustermgrSimulator.Scenarios;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
+/// <summary>Formats the plan of a rehearsal, and its result.</summary>
 internal static class RehearsalText
 {
     /// <param name="played">The scenario, cut to the duration of the rehearsal.</param>

@@ -15,6 +15,8 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
+/// <summary>The command rehearse, which plays a fault on a simulated cluster, so that a site sees its alerts
+/// arrive.</summary>
 internal static class RehearseCommand
 {
     private const string Help = """

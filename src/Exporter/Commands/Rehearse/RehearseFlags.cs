@@ -7,6 +7,7 @@ using ClustermgrSimulator.Scenarios;
 
 namespace ClustermgrExporter.Commands.Rehearse;
 
+/// <summary>The flags of rehearse, and their validation.</summary>
 internal sealed partial class RehearseFlags
 {
     private readonly Argument<string> _scenario = new("SCENARIO")

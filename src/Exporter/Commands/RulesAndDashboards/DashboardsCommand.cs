@@ -6,6 +6,7 @@ using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
+/// <summary>The command dashboards, which prints the Grafana dashboards, adapted to a site.</summary>
 internal static partial class DashboardsCommand
 {
     public static readonly string[] Names = ["fleet", "cluster", "exporter"];

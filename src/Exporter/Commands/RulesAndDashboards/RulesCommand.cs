@@ -6,6 +6,7 @@ using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
+/// <summary>The command rules, which prints the alert rules for Prometheus, adapted to a site.</summary>
 internal static class RulesCommand
 {
     private const StringSplitOptions Parts = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;

@@ -3,6 +3,7 @@ using ClustermgrExporter.Alerting.Rules.Editing;
 
 namespace ClustermgrExporter.Commands.RulesAndDashboards;
 
+/// <summary>The flags by which the commands rules and dashboards adapt the shipped files.</summary>
 internal sealed partial class ShippedFlags(string[] formats, string formatHelp)
 {
     private static readonly string[] KnownSeverities = ["page", "ticket", "none", "critical", "warning"];

@@ -6,6 +6,7 @@ using ClustermgrExporter.Hosting;
 
 namespace ClustermgrExporter.Commands.Serve;
 
+/// <summary>The flag --config.check, which validates the configuration and prints what it means.</summary>
 internal static class ConfigCheck
 {
     public static int Run(ServeOptions options, AdminSession session) =>

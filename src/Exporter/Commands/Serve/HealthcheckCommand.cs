@@ -4,6 +4,7 @@ using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Serve;
 
+/// <summary>The command healthcheck, which asks a running exporter whether it is ready.</summary>
 internal static class HealthcheckCommand
 {
     private const int MaxBytes = 4096;

@@ -10,6 +10,7 @@ using Serilog.Core;
 
 namespace ClustermgrExporter.Commands.Serve;
 
+/// <summary>The command serve, which starts the exporter and runs it until shutdown.</summary>
 internal static class ServeCommand
 {
     private const int ShortRevision = 12;

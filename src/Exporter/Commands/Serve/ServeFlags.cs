@@ -3,6 +3,7 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Commands.Serve;
 
+/// <summary>The flags of serve, and their validation.</summary>
 internal sealed class ServeFlags
 {
     private readonly bool _isDemo;

@@ -4,6 +4,7 @@ using ClustermgrExporter.Web;
 
 namespace ClustermgrExporter.Commands.Serve;
 
+/// <summary>The flags that say where and how the exporter listens, and their validation.</summary>
 internal sealed class WebFlags
 {
     private const int MaxConnections = 65536;

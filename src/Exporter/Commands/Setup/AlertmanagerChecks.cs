@@ -5,6 +5,7 @@ using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
 
+/// <summary>Checks that Alertmanager is reachable, and that its routes and silences let pages through.</summary>
 internal static class AlertmanagerChecks
 {
     private static readonly Check DefaultSlackText = Check.Warn(

@@ -7,6 +7,7 @@ using ClustermgrExporter.Web.Api;
 
 namespace ClustermgrExporter.Commands.Setup;
 
+/// <summary>The command doctor, which checks the path from the cluster to the pager.</summary>
 internal static class DoctorCommand
 {
     private const string Help = """

@@ -8,6 +8,8 @@ using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Commands.Setup;
 
+/// <summary>The command init, which writes a configuration and the files for Prometheus from a member's
+/// address.</summary>
 internal static class InitCommand
 {
     private const string Help = """

@@ -8,6 +8,7 @@ using Serilog.Events;
 
 namespace ClustermgrExporter.Commands.Status;
 
+/// <summary>The command status, which checks clusters once or repeatedly, by itself or through an exporter.</summary>
 internal static class StatusCommand
 {
     private const string Help = """

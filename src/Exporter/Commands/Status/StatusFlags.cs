@@ -6,6 +6,7 @@ using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Commands.Status;
 
+/// <summary>The flags of status, and their validation.</summary>
 internal sealed class StatusFlags
 {
     public const string NeedsExporter = $"--fail-on=firing needs a running exporter; name it with {ExporterFlags.Name}";

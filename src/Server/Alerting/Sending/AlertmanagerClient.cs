@@ -5,6 +5,7 @@ using ClustermgrExporter.Configuration;
 
 namespace ClustermgrExporter.Alerting.Sending;
 
+/// <summary>Posts alerts to one Alertmanager, and reads its alerts, silences and status.</summary>
 internal sealed class AlertmanagerClient(AlertmanagerConfig config, HttpMessageHandler transport, TimeProvider time)
     : IDisposable
 {

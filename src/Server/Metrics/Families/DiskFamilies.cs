@@ -7,6 +7,7 @@ using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;
 
+/// <summary>The metrics about disks.</summary>
 internal static class DiskFamilies
 {
     private const string Absent = "Absent without a recent disk list.";

@@ -8,6 +8,7 @@ using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;
 
+/// <summary>The metrics about each member and its polls.</summary>
 internal static class MemberFamilies
 {
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =

@@ -9,6 +9,7 @@ using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;
 
+/// <summary>The metrics that carry pages and tickets to the rules of Prometheus.</summary>
 internal static class PageFamilies
 {
     public const string TestTitle = "Test page: nothing is broken";

@@ -6,6 +6,7 @@ using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;
 
+/// <summary>The metrics about the raft peers, as the leader sees them.</summary>
 internal static class PeerFamilies
 {
     private static readonly string[] States = ["probe", "replicate", "snapshot"];

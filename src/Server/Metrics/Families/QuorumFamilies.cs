@@ -8,6 +8,7 @@ using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;
 
+/// <summary>The metrics about the quorum, and about whether clients can write.</summary>
 internal static class QuorumFamilies
 {
     public static readonly ImmutableArray<FamilyRenderer<ClusterAnalysis>> All =

@@ -5,6 +5,7 @@ using static ClustermgrExporter.Metrics.Families.FamilyFactory;
 
 namespace ClustermgrExporter.Metrics.Families;
 
+/// <summary>The metrics about the schedulers and their tasks.</summary>
 internal static class SchedulerFamilies
 {
     private const string Absent = "Absent without a recent answer from a scheduler.";

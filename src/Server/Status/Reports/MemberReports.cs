@@ -8,6 +8,7 @@ using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Status.Reports;
 
+/// <summary>Builds the tables of members and of raft peers, for the terminal and the status page.</summary>
 internal static class MemberReports
 {
     public static ReportTable Members(ClusterAnalysis analysis) =>

@@ -8,6 +8,7 @@ using ClustermgrExporter.Formatting;
 
 namespace ClustermgrExporter.Status.Verdicts;
 
+/// <summary>The state of a cluster in one line: healthy, with findings, or unknown.</summary>
 internal sealed record ClusterVerdict(VerdictKind Kind, Message Words)
 {
     /// <summary>Creates a verdict with untranslated text, for the command line.</summary>

@@ -9,6 +9,7 @@ using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 
+/// <summary>One cluster's row in the list: its cells, how they sort, and the text that the search finds.</summary>
 internal static class ListRow
 {
     private const int MaxIncidents = 3;

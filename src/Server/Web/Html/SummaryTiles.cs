@@ -12,6 +12,7 @@ using ClustermgrExporter.Status.Verdicts;
 
 namespace ClustermgrExporter.Web.Html;
 
+/// <summary>Renders the tiles at the top of a cluster's page.</summary>
 internal static class SummaryTiles
 {
     /// <summary>Free space that lasts less than this is highlighted, as there is too little time to buy
