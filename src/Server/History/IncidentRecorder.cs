@@ -5,7 +5,6 @@ using Clustermgr.Analysis.Incidents;
 using Clustermgr.Analysis.Paging;
 using Clustermgr.Formatting;
 using Clustermgr.Sources;
-using Clustermgr.Sources.Access;
 using ClustermgrExporter.Formatting;
 using ClustermgrExporter.Status.Verdicts;
 
@@ -15,7 +14,7 @@ namespace ClustermgrExporter.History;
 /// recovery from it, stay in that incident.</summary>
 internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> finish, SavedCluster? saved = null)
 {
-    private static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan SettleTime = TimeSpan.FromMinutes(1);
 
     /// <summary>After a gap in observation up to this long, such as a restart, new faults join open
     /// incidents.</summary>
@@ -41,11 +40,6 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     private DateTimeOffset? _observedAt = saved?.ObservedAt;
     private TimeRange? _gap;
 
-    /// <summary>The requests that have been added to an incident, or belong to none.</summary>
-    private Traffic _counted;
-
-    /// <summary>The failures up to this time are in incidents that have been closed.</summary>
-    private DateTimeOffset _closedUntil;
     private bool _isRestarted = saved is not null;
 
     /// <summary>The longest expected time between polls. A longer pause is recorded as a gap in observation.</summary>
@@ -55,6 +49,8 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
     public Predicate<string> IsFinished { private get; init; } = _ => false;
 
     public DateTimeOffset ChangedAt { get; private set; }
+
+    private FailureAttribution Failures => field ??= new(_open, _writes, _reads);
 
     /// <summary>Returns the state to save across restarts; null before the first poll.</summary>
     public SavedCluster? Save()
@@ -134,7 +130,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
                 open.Update([.. present[open]], now);
                 SplitIfDue(open, now);
             }
-            AddFailures(analysis.Clients.Requests, now);
+            Failures.AddFailures(analysis.Clients.Requests, now);
             if (_open.MaxBy(open => (open.IsUrgent, open.ChangedAt)) is not { } current)
             {
                 return;
@@ -189,82 +185,8 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         var isUnexplained =
             (FindCounted(clients, ofReads: false) ?? FindCounted(clients, ofReads: true)) is not null
             && !found.Any(incident => incident.Cause.CanFailClients)
-            && (FindOwner(now)?.Record.Cause ?? Cause.Unknown) == Cause.Unknown;
+            && (Failures.FindOwner(now)?.Record.Cause ?? Cause.Unknown) == Cause.Unknown;
         return isUnexplained ? found.Add(IncidentFinder.CreateUnexplained(analysis.Diagnosis)) : found;
-    }
-
-    /// <summary>Finds the one incident that failing requests belong to: that of their cause, or else the latest one
-    /// whose cause can fail clients.</summary>
-    private OpenIncident? FindOwner(DateTimeOffset now) =>
-        _open
-            .Where(open => now - open.CouldFailClientsAt < SettleTime)
-            .MaxBy(open => (now - open.BlamedAt < SettleTime ? open.BlamedAt : null, open.ChangedAt));
-
-    private void AddFailures(ClientRequests requests, DateTimeOffset now)
-    {
-        if (!requests.Measured.IsEmpty)
-        {
-            _open.ForEach(open => open.AddFailedRequests(0, 0));
-        }
-        if (FindOwner(now) is not { } owner)
-        {
-            // Failures that are still in the window may be the beginning of an incident.
-            _counted = requests.Get(AccessState.Failing).Any()
-                ? _counted
-                : new(
-                    Settle(_counted.Writes, requests.Total.Writes.Since(requests.Writes.Recent)),
-                    Settle(_counted.Reads, requests.Total.Reads.Since(requests.Reads.Recent)),
-                    0
-                );
-            return;
-        }
-        foreach (var open in _open)
-        {
-            open.AddFailures(
-                MoveStart(open, _writes.Failure, record => record.WriteFailures),
-                MoveStart(open, _reads.Failure, record => record.ReadFailures)
-            );
-        }
-        owner.AddFailures(GetRest(_writes, other => other.WriteFailures), GetRest(_reads, other => other.ReadFailures));
-        if (!requests.Measured.IsEmpty)
-        {
-            var (before, total) = (_counted, _counted = requests.Total);
-            owner.AddFailedRequests(
-                Math.Max(0, total.Writes.Since(before.Writes).Failed),
-                Math.Max(0, total.Reads.Since(before.Reads).Failed)
-            );
-        }
-
-        // Returns the part of the last failure that no other incident has.
-        TimeRange? GetRest(ClientHealth clients, Func<IncidentRecord, ImmutableArray<TimeRange>> getFailures)
-        {
-            var others = _open.Where(open => open != owner).SelectMany(open => getFailures(open.Record));
-            var taken = others.Select(range => range.To).Append(_closedUntil).Max();
-            return clients.Failure is { } last && now - last.To < SettleTime && last.To > taken
-                ? last with
-                {
-                    From = last.From > taken ? last.From : taken,
-                }
-                : null;
-        }
-    }
-
-    /// <summary>The second reading of a failure can show that it began earlier. That corrects the incident which has
-    /// the first reading, even if the rest belongs to another one.</summary>
-    private TimeRange? MoveStart(
-        OpenIncident open,
-        TimeRange? failure,
-        Func<IncidentRecord, ImmutableArray<TimeRange>> getFailures
-    )
-    {
-        var parts = _open.SelectMany(one => getFailures(one.Record)).Where(part => part.To > failure?.From).ToList();
-        return
-            parts is [var first]
-            && getFailures(open.Record).Contains(first)
-            && failure!.From >= _closedUntil
-            && failure.From < first.From
-            ? new(failure.From, first.To)
-            : null;
     }
 
     private static ClusterChange Describe(ClientAnswer answer, string part, Message requests) =>
@@ -282,9 +204,6 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         {
             Part = part,
         };
-
-    private static RequestCount Settle(RequestCount counted, RequestCount old) =>
-        old.Failed > counted.Failed ? old : counted;
 
     private OpenIncident? Find(Cause? cause) => _open.FindLast(open => open.Record.Causes.Contains(cause!));
 
@@ -335,11 +254,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
             next.TakeOver(open, earlier);
             _open[_open.IndexOf(open)] = next;
             finish(new OpenIncident(earlier).Finish());
-            _closedUntil = earlier
-                .WriteFailures.Concat(earlier.ReadFailures)
-                .Select(range => range.To)
-                .Append(_closedUntil)
-                .Max();
+            Failures.NoteClosed(earlier);
         }
     }
 
@@ -401,8 +316,7 @@ internal sealed class IncidentRecorder(string cluster, Action<IncidentRecord> fi
         foreach (var open in _open.FindAll(isOver))
         {
             _open.Remove(open);
-            var failures = open.Record.WriteFailures.Concat(open.Record.ReadFailures);
-            _closedUntil = failures.Select(range => range.To).Append(_closedUntil).Max();
+            Failures.NoteClosed(open.Record);
             finish(open.Finish());
         }
     }
