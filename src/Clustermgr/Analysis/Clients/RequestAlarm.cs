@@ -26,7 +26,7 @@ internal enum AlarmState
 /// fails if 5% of its requests have failed (paging.failing_percent).</item>
 /// <item>A burst is the worst 40 s of the readings (the delay requests_fail). The failures exceed a burst if the rest
 /// of the last 3 minutes, or of the last 12, has ten failures and fails by 5% on average. A total outage does so after
-/// 50 s.</item>
+/// 50 s. <see cref="ExceedsBurst"/> has the two exceptions, for low traffic and for a young exporter.</item>
 /// <item>The requests page while the state is Failing and the newest sample fails: see <see cref="Pages"/>. The page
 /// has no further delay, but a <see cref="Paging.PageHold"/> can keep it back.</item>
 /// <item>The alarm ends when less than 5% have failed for two minutes.</item>

@@ -18,6 +18,9 @@ public enum HoldEffect
 /// <summary>The table of reasons why a fault that is seen has not paged, other than the delay of its
 /// <see cref="PageTrigger"/>. The finders put holds on a <see cref="PageCandidate"/>, and <see cref="Pager"/> opens the
 /// page when the fault has lasted for the longest of these delays. No hold ends a page that is open.</summary>
+/// <remarks>Two things happen outside this table. A fault that <see cref="PageFinder.Find"/> leaves out, or gives to
+/// another page, is no candidate. And a sidecar can keep an open page from Alertmanager: see SidecarGate in the
+/// server.</remarks>
 public sealed class PageHold
 {
     /// <summary>The page of an outage's cause postpones the page about its impact by this time at most.</summary>

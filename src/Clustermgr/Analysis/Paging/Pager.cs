@@ -7,7 +7,7 @@ using Clustermgr.Sources.Access;
 namespace Clustermgr.Analysis.Paging;
 
 /// <summary>Opens a page when its fault has lasted, and resolves the page when the fault has stayed away.
-/// <see cref="PageTrigger"/> has the delays, and <see cref="PageHold"/> every other reason why a page waits.</summary>
+/// <see cref="PageTrigger"/> has the delays, and <see cref="PageHold"/> the other reasons to wait.</summary>
 /// <param name="shown">The incidents of the status page, which keep a cause while clients recover from it.</param>
 internal sealed class Pager(
     ConditionAnalysis analysis,
