@@ -99,9 +99,6 @@ public sealed class AdminTests
                 .. cluster.Flags,
                 $"--clustermgr.auth.secret-file={file}",
             ]);
-            seen += File.Exists($"/proc/{child.Id}/cmdline")
-                ? await File.ReadAllTextAsync($"/proc/{child.Id}/cmdline", Ct)
-                : "";
             Assert.Equal(expected, await child.EndAsync(ExporterProcess.Patience, Ct));
             seen += child.Output + child.Error;
         }

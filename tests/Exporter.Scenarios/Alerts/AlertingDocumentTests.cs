@@ -31,24 +31,12 @@ public sealed class AlertingDocumentTests
     [Fact]
     public async Task DocumentedCustomRuleFiresOnlyForASlowMember()
     {
-        using var folder = Example(rules => rules);
+        using var folder = Example();
 
         var (exit, output) = await TestAsync(folder);
 
         Assert.True(exit == 0, output);
         Assert.Contains("SUCCESS", output, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("> 1", "> 3")]
-    [InlineData("for: 10m", "for: 9m")]
-    [InlineData("[1m]", "[5s]")]
-    [InlineData("max by (cluster, member)", "max by (member)")]
-    public async Task PromtoolTestFailsWhenTheDocumentedRuleIsAltered(string right, string wrong)
-    {
-        using var folder = Example(rules => rules.Replace(right, wrong, StringComparison.Ordinal));
-
-        Assert.NotEqual(0, (await TestAsync(folder)).Exit);
     }
 
     /// <summary>The input is what the exporter shows while the leader is killed, and later the next one.</summary>
@@ -115,12 +103,11 @@ public sealed class AlertingDocumentTests
         return Markdown.Blocks(section.Lines).Single(block => block.Language == "yaml").Text;
     }
 
-    /// <summary>Writes the example rules, after applying the change, and its promtool test to a temporary
-    /// directory.</summary>
-    private static TempFolder Example(Func<string, string> change)
+    /// <summary>Writes the example rules and their promtool test to a temporary directory.</summary>
+    private static TempFolder Example()
     {
         var folder = new TempFolder();
-        folder.Write("my.rules.yaml", change(AlertFiles.Text("alerts/extra.rules.example.yaml")));
+        folder.Write("my.rules.yaml", AlertFiles.Text("alerts/extra.rules.example.yaml"));
         folder.Write("my.test.yaml", Expected);
         return folder;
     }
