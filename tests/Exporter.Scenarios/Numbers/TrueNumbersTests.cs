@@ -37,6 +37,7 @@ public sealed class TrueNumbersTests
     {
         var wanted = Environment.GetEnvironmentVariable("EXPLORE");
         var (mistakes, compared) = (new List<string>(), new HashSet<string>());
+        var (skipped, all) = (0, 0);
 
         foreach (var seed in ExploredTests.SelectSeeds(wanted ?? Sweep.Choose("1-3", $"1-40,{RareSeeds}")))
         {
@@ -49,10 +50,13 @@ public sealed class TrueNumbersTests
                 ExploredTests.Report(mistakes[^1]);
             }
             compared.UnionWith(judge.Compared);
+            (skipped, all) = (skipped + judge.Values.Skipped, all + judge.Values.Skipped + judge.Values.Compared);
         }
 
         Assert.True(mistakes.Count == 0, string.Join('\n', mistakes));
         Assert.Empty(wanted is null ? TrueSeries.All.Select(series => series.Name).Except(compared) : []);
+        // One incident alone can have more skips.
+        Assert.InRange(skipped, 0, wanted is null or [.., 'h'] ? NumberJudge.MaxSkippedShare * all : all);
     }
 
     [Theory]

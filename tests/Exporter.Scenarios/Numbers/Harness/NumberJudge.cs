@@ -7,6 +7,10 @@ namespace ClustermgrExporter.Scenarios.Numbers;
 /// interval of its source, but never wrong.</summary>
 internal sealed partial class NumberJudge(MeasuredRun run)
 {
+    /// <summary>A value is not compared while its truth is undefined, or while two of its sources change. Over several
+    /// incidents, that is a quarter of the values. Above this share, the tests fail.</summary>
+    public const double MaxSkippedShare = 0.35;
+
     /// <summary>The seconds between two readings of an access service.</summary>
     private const int Reading = 10;
 
@@ -31,6 +35,9 @@ internal sealed partial class NumberJudge(MeasuredRun run)
 
     /// <summary>The names of the series that had a true value to compare with.</summary>
     public HashSet<string> Compared { get; } = [];
+
+    /// <summary>The shown values that were compared with the truth, and those that could not be.</summary>
+    public (int Compared, int Skipped) Values { get; private set; }
 
     public IEnumerable<string> FindMistakes() =>
         [
@@ -96,16 +103,17 @@ internal sealed partial class NumberJudge(MeasuredRun run)
     private string? CheckSeries(TrueSeries series, KeyValuePair<(string Name, string Labels), double> shown, int now)
     {
         var recent = run.Seconds[Math.Max(0, now - series.Lag)..(now + 1)];
-        if (!recent.TrueForAll(second => second.True.ContainsKey(shown.Key)))
-        {
-            return null;
-        }
         // Each source is late by its own interval, so two close changes can be found in the opposite order.
         var sources = run.GetSteps(now - series.Lag, now).Select(step => series.FindSource(shown.Key.Labels, step));
-        if (sources.OfType<string>().Distinct().Count() > 1)
+        if (
+            !recent.TrueForAll(second => second.True.ContainsKey(shown.Key))
+            || sources.OfType<string>().Distinct().Count() > 1
+        )
         {
+            Values = (Values.Compared, Values.Skipped + 1);
             return null;
         }
+        Values = (Values.Compared + 1, Values.Skipped);
         Compared.Add(series.Name);
         var values = recent.ConvertAll(second => second.True[shown.Key]);
         return shown.Value < values.Min() || shown.Value > values.Max() + series.Growth
