@@ -42,15 +42,16 @@ public sealed class ClientErrorTests
 
     [Theory]
     [InlineData("2:00 access careless on")]
-    [InlineData("1:00 traffic 0.02; 2:00 process ACCESS stranded z1")]
-    [InlineData("2:00 process ACCESS stranded; 2:20 process ACCESS none")]
+    [InlineData("1:00 traffic 0.02; 2:00 process ACCESS stranded z1", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("2:00 process ACCESS stranded; 2:20 process ACCESS none", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(
-        "2:00 service ACCESS off z0; 2:30 service ACCESS on; 2:40 service ACCESS off z1; 3:10 service ACCESS on"
+        "2:00 service ACCESS off z0; 2:30 service ACCESS on; 2:40 service ACCESS off z1; 3:10 service ACCESS on",
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData("0:00 access balanced on; 2:00 access erratic on")]
-    [InlineData("2:00 readonly 1 on; 2:00 readonly 2 on; 2:00 readonly 3 on")]
-    [InlineData("1:00 process BLOBNODE overloaded")]
-    [InlineData("2:00 exporter 1 blind 10.4.1.1:9500", "twice")]
+    [InlineData("0:00 access balanced on; 2:00 access erratic on", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("2:00 readonly 1 on; 2:00 readonly 2 on; 2:00 readonly 3 on", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("1:00 process BLOBNODE overloaded", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("2:00 exporter 1 blind 10.4.1.1:9500", "twice", Traits = [Tier.Name, Tier.Sweeps])]
     public void NoFaultOfTheClusterRaisesNoAlert(string steps, string settings = "")
     {
         var input = Play(9, $"0:00 traffic 10; {steps}", $"access {settings}");

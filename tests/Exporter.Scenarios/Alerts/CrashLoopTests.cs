@@ -126,7 +126,7 @@ public sealed class CrashLoopTests(ITestOutputHelper output)
         Assert.NotEmpty(run.Alerts.Pages);
     }
 
-    [Fact]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void AProcessThatStaysDownAfterItsCrashesIsToBeStartedAndHasOneTicket()
     {
         var run = new Run(30, "120+100*4 service PROXY off z1; 153+100*3 service PROXY on z1", "");

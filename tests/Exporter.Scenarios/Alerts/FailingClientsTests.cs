@@ -27,7 +27,8 @@ public sealed class FailingClientsTests
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 13:00 failures 100",
-        "SomeClientsFail 10.4.0.1:9500 3, AllClientsFail requests 15"
+        "SomeClientsFail 10.4.0.1:9500 3, AllClientsFail requests 15",
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(
         "1:00 service PROXY off z0; 13:00 failures 100",
@@ -41,7 +42,7 @@ public sealed class FailingClientsTests
     )]
     [InlineData("1:00 failures 100; 5:00 failures 8", "AllClientsFail requests 3", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("1:00 failures 100; 11:30 failures 0", "AllClientsFail requests 3", Traits = [Tier.Name, Tier.Sweeps])]
-    [InlineData("1:00 kill 2 3; 4:00 start 2 3", "QuorumDown  2")]
+    [InlineData("1:00 kill 2 3; 4:00 start 2 3", "QuorumDown  2", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(
         "0:01 traffic 0.5; 0:01 noise 2; 1:00 kill 2 3; 6:00 start 2 3",
         "QuorumDown  2",
@@ -64,7 +65,8 @@ public sealed class FailingClientsTests
     )]
     [InlineData(
         "1:00 service ACCESS off z0; 1:30 service ACCESS off z2; 3:00 process ACCESS stranded z1",
-        "SomeClientsFail 10.4.0.1:9500 3, SomeClientsFail 10.4.2.1:9500 3, AllClientsFail requests 5"
+        "SomeClientsFail 10.4.0.1:9500 3, SomeClientsFail 10.4.2.1:9500 3, AllClientsFail requests 5",
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     public void EachChangeForTheWorsePages(string steps, string expected)
     {
@@ -340,12 +342,12 @@ public sealed class FailingClientsTests
 
     [Theory]
     [InlineData("2:00 exporter 1 blind 10.3.0.1:9600", "")]
-    [InlineData("2:00 firewall reject", "")]
-    [InlineData("2:00 exporter 1 blind 10.3.0.1:9600; 6:00 exporters restart", "")]
-    [InlineData("1:00 failures 0.5; 2:00 failures 100; 2:20 failures 0.5", "")]
-    [InlineData("0:01 traffic 0.1; 2:00 failures 100; 2:25 failures 0", "")]
-    [InlineData("2:00 failures 100; 2:10 traffic 0", "")]
-    [InlineData("0:01 traffic 0.3; 0:01 noise 0.5; 0:01 access careless on", "")]
+    [InlineData("2:00 firewall reject", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("2:00 exporter 1 blind 10.3.0.1:9600; 6:00 exporters restart", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("1:00 failures 0.5; 2:00 failures 100; 2:20 failures 0.5", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0:01 traffic 0.1; 2:00 failures 100; 2:25 failures 0", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("2:00 failures 100; 2:10 traffic 0", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0:01 traffic 0.3; 0:01 noise 0.5; 0:01 access careless on", "", Traits = [Tier.Name, Tier.Sweeps])]
     public void AProbeABurstOrAHandfulOfFailuresPagesNobody(string steps, string settings) =>
         Assert.Empty(Play(14, steps, settings).Evaluate(Matrix.Rules).Pages);
 

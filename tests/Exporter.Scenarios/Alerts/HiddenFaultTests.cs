@@ -63,7 +63,7 @@ public sealed class HiddenFaultTests(ITestOutputHelper output)
             from second in PairedFault.All.Keys
             where !AreExclusive(first, past, second)
             select (first, past, second),
-            [("proxy", Twice6, "writes"), ("access", Stays, "writes")]
+            [("proxy", Twice6, "writes")]
         );
 
     public static TheoryData<string, string, string> Activities =>

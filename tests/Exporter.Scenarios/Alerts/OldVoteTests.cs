@@ -5,9 +5,9 @@ public sealed class OldVoteTests
 {
     [Theory]
     [InlineData("0x20", "0x23 1x4 stale", 1)] // a is dead, b sees the outage and dies too
-    [InlineData("0x20", "0x23 1x4", 1)]
-    [InlineData("1x20", "0x28 stale", 0)] // a was overruled and is dead, b restarts
-    [InlineData("0x20", "0x23 1x4 0x2", 0)] // b has seen the end
+    [InlineData("0x20", "0x23 1x4", 1, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("1x20", "0x28 stale", 0, Traits = [Tier.Name, Tier.Sweeps])] // a was overruled and is dead, b restarts
+    [InlineData("0x20", "0x23 1x4 0x2", 0, Traits = [Tier.Name, Tier.Sweeps])] // b has seen the end
     public async Task TheLastVoteOfADeadExporterChangesNoPage(string a, string b, int firing)
     {
         const string Count = """count(ALERTS{alertname="ClustermgrQuorumDown"}) or vector(0)""";

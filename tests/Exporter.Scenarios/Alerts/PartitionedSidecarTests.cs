@@ -7,7 +7,12 @@ public sealed class PartitionedSidecarTests
 
     [Theory]
     [InlineData("60 isolate 3; 480 heal 3", "MemberFault", "3")]
-    [InlineData($"{PowerOff2}; 60 vanish 3; 60 exporter 3 leave", "MemberFault QuorumDown", "")]
+    [InlineData(
+        $"{PowerOff2}; 60 vanish 3; 60 exporter 3 leave",
+        "MemberFault QuorumDown",
+        "",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     [InlineData("60 isolate 3; 60 kill 3", "", "3", Traits = [Tier.Name, Tier.Sweeps])]
     // The hosts answer, so no sidecar is partitioned.
     [InlineData("60 kill 2 3", "QuorumDown", "2 3", Traits = [Tier.Name, Tier.Sweeps])]
@@ -28,7 +33,7 @@ public sealed class PartitionedSidecarTests
         Assert.Equal(("2", TimeSpan.FromSeconds(1200)), (GetNode(ticket), ticket.To));
     }
 
-    [Theory, InlineData(25, "3"), InlineData(200, "2 3")]
+    [Theory, InlineData(25, "3"), InlineData(200, "2 3", Traits = [Tier.Name, Tier.Sweeps])]
     public void APathThatReturnsLateOpensATicketOnlyAfter80Seconds(int late, string down)
     {
         var alerts = Play(

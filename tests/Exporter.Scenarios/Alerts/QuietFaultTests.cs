@@ -10,13 +10,13 @@ public sealed class QuietFaultTests
 
     [Theory]
     [InlineData(Lossy, "")]
-    [InlineData($"{Lossy}; 0:00 access punishing on", "http://10.1.0.3:8889")]
-    [InlineData($"{Lossy}; 0:00 access shared on", "")]
-    [InlineData($"{Lossy}; 0:00 blobs 256 missing 0.2", "")]
-    [InlineData($"{Lossy}; 0:30 host 1 off", null)]
-    [InlineData("0:00 traffic 2; 0:00 blobs 256 missing 0.2", null)]
-    [InlineData("0:00 traffic 100; 0:00 blobs 1 missing 1.5", null)]
-    [InlineData("0:00 traffic 0.1; 0:00 blobs 1 missing 20", null)]
+    [InlineData($"{Lossy}; 0:00 access punishing on", "http://10.1.0.3:8889", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData($"{Lossy}; 0:00 access shared on", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData($"{Lossy}; 0:00 blobs 256 missing 0.2", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData($"{Lossy}; 0:30 host 1 off", null, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0:00 traffic 2; 0:00 blobs 256 missing 0.2", null, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0:00 traffic 100; 0:00 blobs 1 missing 1.5", null, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0:00 traffic 0.1; 0:00 blobs 1 missing 20", null, Traits = [Tier.Name, Tier.Sweeps])]
     public void WritesThatMissAUnitWithoutAKnownFaultAreFound(string steps, string? host)
     {
         var analysis = Play("5:30", steps, "access", now =>
@@ -105,10 +105,10 @@ public sealed class QuietFaultTests
 
     [Theory]
     [InlineData($"{HostsReturn}; 6:15 host 1 off")]
-    [InlineData($"{HostsReturn}; 6:15 mount 5 empty")]
-    [InlineData($"{HostsReturn}; 6:15 mount 5 off")]
-    [InlineData($"{HostsReturn}; 6:15 kill 3")]
-    [InlineData("0:10 host 1 off; 6:10 host 1 on")]
+    [InlineData($"{HostsReturn}; 6:15 mount 5 empty", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData($"{HostsReturn}; 6:15 mount 5 off", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData($"{HostsReturn}; 6:15 kill 3", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0:10 host 1 off; 6:10 host 1 on", Traits = [Tier.Name, Tier.Sweeps])]
     public void NoMemberIsRestartedBesideAnotherFaultOrWhileWritesSucceed(string steps) =>
         Assert.DoesNotContain(
             Play("7:00", steps, "refresh=300").Incidents.SelectMany(incident => incident.Remediation),

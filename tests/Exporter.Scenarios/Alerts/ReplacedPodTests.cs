@@ -5,8 +5,8 @@ public sealed class ReplacedPodTests
 {
     [Theory]
     [InlineData(1, "", "disk 5")]
-    [InlineData(2, "", "disk 5, disk 5")]
-    [InlineData(1, "; 25:10 disk 9 broken", "disk 5, disk 9")]
+    [InlineData(2, "", "disk 5, disk 5", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(1, "; 25:10 disk 9 broken", "disk 5, disk 9", Traits = [Tier.Name, Tier.Sweeps])]
     public void ASurvivingReplicaKeepsAHandledDiskFromPagingAgain(int replaced, string more, string paged)
     {
         var incident = IncidentTable.Create(["pods", "29:00", "", "2:00 io 5 failing" + more, "jobs=90 twice"]);

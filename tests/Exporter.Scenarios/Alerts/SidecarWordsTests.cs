@@ -3,7 +3,7 @@ namespace ClustermgrExporter.Tests.Alerts;
 public sealed class SidecarWordsTests
 {
     /// <summary>A sidecar cannot tell whether the two other hosts are off, or its own is partitioned.</summary>
-    [Fact]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void ThePageAboutClientsNamesBothPossibilities()
     {
         var pages = ImmutableArray<Clustermgr.Analysis.Paging.Page>.Empty;

@@ -14,9 +14,9 @@ public sealed class VolumeShortageTests
 
     [Theory]
     [InlineData($"{Full}; {Traffic}; 2:00 failures 100", "access", "No client can write")]
-    [InlineData(Full, "", "Writes at risk")]
-    [InlineData($"{Full}; {Traffic}", StillWrite, "Writes at risk")]
-    [InlineData("0:00 use hosts 2 1", "", "No client can write")]
+    [InlineData(Full, "", "Writes at risk", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData($"{Full}; {Traffic}", StillWrite, "Writes at risk", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0:00 use hosts 2 1", "", "No client can write", Traits = [Tier.Name, Tier.Sweeps])]
     public void OutOfSpaceNamesTheIdcThatLacksHostsWithFreeChunks(string steps, string settings, string impact)
     {
         var page = Play("7:30", steps, settings).Last.Paging.Open.Single(page => page.Key.Kind == PageKind.OutOfSpace);
@@ -84,7 +84,7 @@ public sealed class VolumeShortageTests
 
     [Theory]
     [InlineData("", false)]
-    [InlineData("; 4:00 traffic 0", true)]
+    [InlineData("; 4:00 traffic 0", true, Traits = [Tier.Name, Tier.Sweeps])]
     public void SidecarsPageForALackOfIdleVolumesOnlyOnceTrafficEnds(string steps, bool pages) =>
         Assert.Equal(
             pages,
@@ -104,12 +104,36 @@ public sealed class VolumeShortageTests
 
     [Theory]
     [InlineData(Maintenance, "", PageKind.HostsDown, "3:30")]
-    [InlineData(Maintenance, "access", PageKind.HostsDown, "3:30")]
-    [InlineData($"{Maintenance}; {Traffic}; 5:00 traffic 0", "access", PageKind.HostsDown, "7:00")]
-    [InlineData($"{Maintenance}; {Traffic}; 5:00 failures 100", "access", PageKind.HostsDown, "6:10")]
-    [InlineData($"{Maintenance}; {Traffic}; 0:00 access shared on", "access", PageKind.HostsDown, "3:30")]
-    [InlineData($"{NoneIdle}; {Traffic}", "access", PageKind.OutOfSpace, "7:20")]
-    [InlineData($"{Full}; {Traffic}; 1:00 host 6 off", StillWrite, PageKind.HostsDown, "7:20")]
+    [InlineData(Maintenance, "access", PageKind.HostsDown, "3:30", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        $"{Maintenance}; {Traffic}; 5:00 traffic 0",
+        "access",
+        PageKind.HostsDown,
+        "7:00",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        $"{Maintenance}; {Traffic}; 5:00 failures 100",
+        "access",
+        PageKind.HostsDown,
+        "6:10",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        $"{Maintenance}; {Traffic}; 0:00 access shared on",
+        "access",
+        PageKind.HostsDown,
+        "3:30",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData($"{NoneIdle}; {Traffic}", "access", PageKind.OutOfSpace, "7:20", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        $"{Full}; {Traffic}; 1:00 host 6 off",
+        StillWrite,
+        PageKind.HostsDown,
+        "7:20",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     // The exporter restarts, and then counts no write that succeeds.
     [InlineData(
         $"{Maintenance}; {Traffic}; 5:00 exporters resume; 5:00 traffic 0",
@@ -130,10 +154,17 @@ public sealed class VolumeShortageTests
         $"{Maintenance}; {Traffic}; 1:00 host 2 off; 1:00 host 3 off; 1:00 host 4 off; 1:00 host 5 off",
         "access",
         PageKind.HostsDown,
-        "3:30"
+        "3:30",
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     // Another obstacle.
-    [InlineData($"{NoneIdle}; {Traffic}; 2:00-20:00 writable 0", "access", PageKind.OutOfSpace, "3:30")]
+    [InlineData(
+        $"{NoneIdle}; {Traffic}; 2:00-20:00 writable 0",
+        "access",
+        PageKind.OutOfSpace,
+        "3:30",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void ALackOfIdleVolumesPagesUnlessAHostIsStoppedAndWritesSucceed(
         string steps,
         string settings,

@@ -16,13 +16,18 @@ public sealed class FailingSidecarTests
         Traits = [Tier.Name, Tier.Sweeps]
     )]
     [InlineData(4, "0 sidecar 3 wrong-secret; 140 kill 1 2", "MonitoringBlind QuorumDown")]
-    [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "")]
+    [InlineData(5, "40 sidecar 3 dark; 169 sidecar 3 heal", "", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "login; 41 sidecar 3 dark; 128 sidecar 3 heal", "", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 sidecar 3 alone", "QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 hang 1; 100 sidecar 3 alone", "MemberFault QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(4, "40 apart 3 1", "MemberFault", Traits = [Tier.Name, Tier.Sweeps])]
-    [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown")]
-    [InlineData(3, "20 sidecar 2 poweroff; 60 sidecar 1 dark; 105 sidecar 1 heal", "QuorumDown")]
+    [InlineData(4, "40 sidecar 1 poweroff; 40 sidecar 2 poweroff", "QuorumDown", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        3,
+        "20 sidecar 2 poweroff; 60 sidecar 1 dark; 105 sidecar 1 heal",
+        "QuorumDown",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     // The others must not keep resolving the page of a sidecar that they cannot ask.
     [InlineData(
         9,
@@ -51,12 +56,18 @@ public sealed class FailingSidecarTests
         Traits = [Tier.Name, Tier.Sweeps]
     )]
     // An election must not revive a page that the others have overruled.
-    [InlineData(4, "40 sidecar 3 alone; 130 sidecar 3 heal; 180 kill 1", "QuorumDown.")]
+    [InlineData(
+        4,
+        "40 sidecar 3 alone; 130 sidecar 3 heal; 180 kill 1",
+        "QuorumDown.",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     // The last sidecar still pages when Alertmanager returns.
     [InlineData(
         4,
         "30 sidecar 1 stop; 30 sidecar 2 stop; 30 sidecar 3 no-alertmanager; 40 io 5 hung; 169 sidecar 3 heal",
-        "DiskHung"
+        "DiskHung",
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
     // Without a vote, a sidecar that returns must not reopen what the others have resolved.
     [InlineData(
@@ -65,7 +76,7 @@ public sealed class FailingSidecarTests
         "DiskHung.",
         Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData(5, "40 io 5 hung; 175 sidecar 3 no-alerting", "DiskHung")]
+    [InlineData(5, "40 io 5 hung; 175 sidecar 3 no-alerting", "DiskHung", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(
         13,
         "40 io 5 hung; 170 sidecar 3 no-blobnodes; 190 io 5 none",

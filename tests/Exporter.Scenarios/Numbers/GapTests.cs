@@ -8,7 +8,7 @@ public sealed class GapTests : ReportedSite
 {
     [Theory]
     [InlineData("/disk/list", "latency 8", "latency 8", "the disk lists could not be read")]
-    [InlineData(null, "kill 1 2 3", "start 1 2 3", "no member could be read")]
+    [InlineData(null, "kill 1 2 3", "start 1 2 3", "no member could be read", Traits = [Tier.Name, Tier.Sweeps])]
     public void FourMinutesOfFailedReadsMakeThePeriodPartial(string? path, string fault, string mend, string said)
     {
         FailingPath = path;
@@ -24,8 +24,8 @@ public sealed class GapTests : ReportedSite
 
     [Theory]
     [InlineData("/disk/list", 90, 30)]
-    [InlineData("/disk/list", 60, 600)]
-    [InlineData("/service/get", 400, 30)]
+    [InlineData("/disk/list", 60, 600, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("/service/get", 400, 30, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData(null, 1300, 600, Traits = [Tier.Name, Tier.Sweeps])]
     public void BriefFailuresLongIntervalsAndOtherSourcesMakeNoGap(string? path, int seconds, int interval)
     {
@@ -78,7 +78,7 @@ public sealed class GapTests : ReportedSite
 
     [Theory]
     [InlineData("2 3")]
-    [InlineData("1 2 3")]
+    [InlineData("1 2 3", Traits = [Tier.Name, Tier.Sweeps])]
     public void AfterAnOutageNoOldStateIsNewAndTheOutageIsPast(string members)
     {
         Play("disk 5 repaired", 600);
@@ -105,7 +105,7 @@ public sealed class GapTests : ReportedSite
 
     [Theory]
     [InlineData("io 23 hung", 120, 20, 20)]
-    [InlineData("io 23 hung", 120, 20, 100)]
+    [InlineData("io 23 hung", 120, 20, 100, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("io 23 hung", 120, 45, 15, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("disk 23 broken", 200, 20, 15, Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("disk 23 broken", 200, 20, 400, Traits = [Tier.Name, Tier.Sweeps])]

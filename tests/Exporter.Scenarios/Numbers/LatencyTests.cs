@@ -14,10 +14,10 @@ public sealed class LatencyTests
 
     [Theory]
     [InlineData("0 latency 8")]
-    [InlineData("0 latency 300")]
-    [InlineData("0 latency 20; 300 latency 700")]
-    [InlineData("0 latency 40; 200 service ACCESS off z1; 260 service ACCESS on z1")]
-    [InlineData(Slow)]
+    [InlineData("0 latency 300", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0 latency 20; 300 latency 700", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0 latency 40; 200 service ACCESS off z1; 260 service ACCESS on z1", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(Slow, Traits = [Tier.Name, Tier.Sweeps])]
     public void ThePercentilesAreWithinOneBucketOfTheTruth(string steps)
     {
         using var run = new MeasuredRun(steps);
@@ -63,10 +63,26 @@ public sealed class LatencyTests
 
     [Theory]
     [InlineData("0 latency 9000", "writes: median over 5 s, p99 over 5 s; reads: median 3 ms, p99 5 ms")]
-    [InlineData("0 latency 2700", "writes: median 2.5 to 5 s, p99 over 5 s; reads: median 3 ms, p99 5 ms")]
-    [InlineData("0 latency 700", "writes: median 500 ms to 1 s, p99 over 5 s; reads: median 3 ms, p99 5 ms")]
-    [InlineData("60 failures 100", "writes: unknown, all fail now; reads: median 3 ms, p99 5 ms")]
-    [InlineData("0 traffic 0.005", "writes: unknown, too few requests; reads: unknown, too few requests")]
+    [InlineData(
+        "0 latency 2700",
+        "writes: median 2.5 to 5 s, p99 over 5 s; reads: median 3 ms, p99 5 ms",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        "0 latency 700",
+        "writes: median 500 ms to 1 s, p99 over 5 s; reads: median 3 ms, p99 5 ms",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        "60 failures 100",
+        "writes: unknown, all fail now; reads: median 3 ms, p99 5 ms",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        "0 traffic 0.005",
+        "writes: unknown, too few requests; reads: unknown, too few requests",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void TheTextNamesItsPeriodAndHasNoNumberThatTheHistogramLacks(string steps, string shown)
     {
         using var run = new MeasuredRun(steps).PlayUntil(320);
@@ -79,11 +95,15 @@ public sealed class LatencyTests
 
     [Theory]
     [InlineData("0 latency 1500", true)]
-    [InlineData("0 latency 900", false)]
-    [InlineData("0 blobs 256 missing 0", false)] // objects of 1 GiB
-    [InlineData("100 blobs 256 missing 0; 100 traffic 1; 200 blobs 1 missing 0; 200 traffic 0.02", false)] // a backup
-    [InlineData("0 latency 1500; 0 failures 50", false)]
-    [InlineData("0 latency 1500; 0 traffic 0.02", false)]
+    [InlineData("0 latency 900", false, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0 blobs 256 missing 0", false, Traits = [Tier.Name, Tier.Sweeps])] // objects of 1 GiB
+    [InlineData(
+        "100 blobs 256 missing 0; 100 traffic 1; 200 blobs 1 missing 0; 200 traffic 0.02",
+        false,
+        Traits = [Tier.Name, Tier.Sweeps]
+    )] // a backup
+    [InlineData("0 latency 1500; 0 failures 50", false, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0 latency 1500; 0 traffic 0.02", false, Traits = [Tier.Name, Tier.Sweeps])]
     public void OnlySmallWritesThatSucceedAreSlow(string steps, bool isSlow)
     {
         using var run = new MeasuredRun(steps);
@@ -96,9 +116,9 @@ public sealed class LatencyTests
 
     [Theory]
     [InlineData(ServerVersion.V36, "0 latency 2000", true)]
-    [InlineData(ServerVersion.Master, "0 latency 2000", true)]
-    [InlineData(ServerVersion.V36, "0 blobs 256 missing 0", false)]
-    [InlineData(ServerVersion.Master, "0 blobs 256 missing 0", false)]
+    [InlineData(ServerVersion.Master, "0 latency 2000", true, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.V36, "0 blobs 256 missing 0", false, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(ServerVersion.Master, "0 blobs 256 missing 0", false, Traits = [Tier.Name, Tier.Sweeps])]
     public void TheShardsOfARepairDoNotCountForTheSizeOfWrites(ServerVersion version, string step, bool isSlow)
     {
         using var run = new MeasuredRun($"{step}; 0 background 1000", new() { Version = version });
@@ -107,7 +127,12 @@ public sealed class LatencyTests
     }
 
     [Theory]
-    [InlineData(0, 0), InlineData(7, 1000), InlineData(16, 0), InlineData(28, 1000)]
+    [
+        InlineData(0, 0),
+        InlineData(7, 1000, Traits = [Tier.Name, Tier.Sweeps]),
+        InlineData(16, 0, Traits = [Tier.Name, Tier.Sweeps]),
+        InlineData(28, 1000, Traits = [Tier.Name, Tier.Sweeps])
+    ]
     public void BatchesOfLargeObjectsAreNeverSlow(int phase, int background)
     {
         using var run = new MeasuredRun(
@@ -207,9 +232,9 @@ public sealed class LatencyTests
 
     [Theory]
     [InlineData("10 service SCHEDULER off z0", "cannot advance: the leading scheduler is down")]
-    [InlineData("10 switch disk_repair false", "waiting: disk_repair is disabled")]
-    [InlineData("0 use idc 1", "cannot advance: no disk in z0 can take its units")]
-    [InlineData("10 latency 8", "remaining time not known yet")]
+    [InlineData("10 switch disk_repair false", "waiting: disk_repair is disabled", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("0 use idc 1", "cannot advance: no disk in z0 can take its units", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("10 latency 8", "remaining time not known yet", Traits = [Tier.Name, Tier.Sweeps])]
     public void ARepairThatCannotAdvanceSaysWhy(string steps, string outlook)
     {
         using var run = new MeasuredRun(

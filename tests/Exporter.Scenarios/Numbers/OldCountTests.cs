@@ -9,14 +9,27 @@ public sealed class OldCountTests : SimulatedPolling
 
     [Theory]
     [InlineData("5 host 1 off; 60 count 1; 61 host 1 on; 200 transfer 2; 250 count 2; 360 count 1; 550 count 2")]
-    [InlineData("5 host 1 off; 60 count 2; 61 host 1 on; 200 transfer 2; 360 count 2")]
-    [InlineData("5 host 1 off; 60 count 1; 61 host 1 on; 305 host 2 off; 360 count 1; 361 host 2 on; 660 count 1")]
-    [InlineData("5 host 1 off; 60 count 1; 61 host 1 on; 305 host 2 off; 360 count 1; 500 host 2 on; 660 count 1")]
+    [InlineData(
+        "5 host 1 off; 60 count 2; 61 host 1 on; 200 transfer 2; 360 count 2",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        "5 host 1 off; 60 count 1; 61 host 1 on; 305 host 2 off; 360 count 1; 361 host 2 on; 660 count 1",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        "5 host 1 off; 60 count 1; 61 host 1 on; 305 host 2 off; 360 count 1; 500 host 2 on; 660 count 1",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     [InlineData(
         "1 host 1 off; 90 count 1; 91 host 1 on; 150 host 2 off; 240 host 2 on; 300 host 3 off; 390 count 1; "
-            + "391 host 3 on; 450 host 4 off; 540 host 4 on; 600 host 5 off; 690 count 1; 691 host 5 on; 990 count 1"
+            + "391 host 3 on; 450 host 4 off; 540 host 4 on; 600 host 5 off; 690 count 1; 691 host 5 on; 990 count 1",
+        Traits = [Tier.Name, Tier.Sweeps]
     )]
-    [InlineData("1 hang 3; 70 count 2; 71 resume 3; 160 transfer 2; 161 count 1; 300 transfer 1; 370 count 2")]
+    [InlineData(
+        "1 hang 3; 70 count 2; 71 resume 3; 160 transfer 2; 161 count 1; 300 transfer 1; 370 count 2",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void OnlyTheDisksOfAHostThatIsDownAreSilent(string steps)
     {
         var mayBeDownUntil = 0;

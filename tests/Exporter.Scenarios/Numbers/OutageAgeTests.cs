@@ -7,9 +7,14 @@ public sealed class OutageAgeTests
     [InlineData("1:00 host 1 off; 3:00-7:00 writable 0", "hosts_down", "1:00")]
     [InlineData("1:00 host 1 off; 1:00 host 2 off", "hosts_down", "1:00", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("1:00 host z0 off", "idc_down", "1:00", Traits = [Tier.Name, Tier.Sweeps])]
-    [InlineData("1:00 host z0 off; 4:00 host 1 on", "hosts_down", "1:00")]
+    [InlineData("1:00 host z0 off; 4:00 host 1 on", "hosts_down", "1:00", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("1:00 host 1 off; 4:00 exporters resume", "hosts_down", "1:00", Traits = [Tier.Name, Tier.Sweeps])]
-    [InlineData("1:00 host 1 off; 3:00 kill all; 3:00 exporters resume; 3:30 start all", "hosts_down", "1:00")]
+    [InlineData(
+        "1:00 host 1 off; 3:00 kill all; 3:00 exporters resume; 3:30 start all",
+        "hosts_down",
+        "1:00",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     [InlineData(
         "1:00 service PROXY off z0; 4:00 exporters resume",
         "proxies_down",

@@ -9,10 +9,21 @@ public sealed class ReportTests : ReportedSite
 {
     [Theory]
     [InlineData("host 1 off", 100, "host 1 on", "host 7 off", 400, 2)]
-    [InlineData("host 1 off", 100, "host 1 on", "host 7 off", 100, 1)] // a rolling restart
-    [InlineData("host 1 off", 100, "host 1 on", "host 1 off", 400, 1)] // the same fault
-    [InlineData("host 1 off", 100, "latency 8", "host 7 off", 400, 1)] // host by host
-    [InlineData("process 1 slow", 100, "process all none", "service SCHEDULER off z0", 400, 2)]
+    // a rolling restart
+    [InlineData("host 1 off", 100, "host 1 on", "host 7 off", 100, 1, Traits = [Tier.Name, Tier.Sweeps])]
+    // the same fault
+    [InlineData("host 1 off", 100, "host 1 on", "host 1 off", 400, 1, Traits = [Tier.Name, Tier.Sweeps])]
+    // host by host
+    [InlineData("host 1 off", 100, "latency 8", "host 7 off", 400, 1, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        "process 1 slow",
+        100,
+        "process all none",
+        "service SCHEDULER off z0",
+        400,
+        2,
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void ALongFaultOfAnotherSubjectIsANewIncident(
         string first,
         int lasts,
@@ -43,7 +54,7 @@ public sealed class ReportTests : ReportedSite
             Assert.Empty(analysis.Incidents)
         );
 
-    [Fact]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void ASlowRollingRestartDoesNotFillTheHistory()
     {
         for (var host = 1; host <= 6; host++)
@@ -121,7 +132,7 @@ public sealed class ReportTests : ReportedSite
         Assert.True(Report(TimeSpan.FromMinutes(1)).Clusters[0].Period.MayLackChanges);
     }
 
-    [Fact]
+    [Fact, Trait(Tier.Name, Tier.Sweeps)]
     public void TheReportOfAWeekHasTheTrueNumbersAndNamesWhatItHasNotSeen()
     {
         const int Day = 86_400;

@@ -24,9 +24,9 @@ public sealed class ReportTextTests : ReportedSite
 
     [Theory]
     [InlineData("SCHEDULER", 0, "scheduler has restarted; it went down after", -60, 0)]
-    [InlineData("SCHEDULER", 100, "scheduler has restarted; it went down at", 0, 30)]
-    [InlineData("PROXY", 100, "accepts them again; it went down at", 0, 30)]
-    [InlineData("ACCESS", 100, "access has restarted; it went down after", -10, 0)]
+    [InlineData("SCHEDULER", 100, "scheduler has restarted; it went down at", 0, 30, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("PROXY", 100, "accepts them again; it went down at", 0, 30, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("ACCESS", 100, "access has restarted; it went down after", -10, 0, Traits = [Tier.Name, Tier.Sweeps])]
     public void ARestartSaysWhenTheProcessWentDown(string service, int seconds, string said, int from, int to)
     {
         var stoppedAt = Clock.GetUtcNow();
@@ -111,8 +111,8 @@ public sealed class ReportTextTests : ReportedSite
 
     [Theory]
     [InlineData("host 1 off; host 2 off", 1e5, "No forecast: no space is writable, but the disks may not be full")]
-    [InlineData("use z0 1; use z1 1; use z2 1", 0, "Forecast: it is full")]
-    [InlineData("latency 8", 2e11, "the space lasts over a year")]
+    [InlineData("use z0 1; use z1 1; use z2 1", 0, "Forecast: it is full", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("latency 8", 2e11, "the space lasts over a year", Traits = [Tier.Name, Tier.Sweeps])]
     public void TheForecastHasNoNumberThatMisleads(string steps, double seconds, string said)
     {
         Play(steps, 400);

@@ -8,7 +8,11 @@ namespace ClustermgrExporter.Scenarios.Numbers;
 public sealed class ShownNumbersTests
 {
     [Theory]
-    [InlineData(26), InlineData(61), InlineData(155)]
+    [
+        InlineData(26),
+        InlineData(61, Traits = [Tier.Name, Tier.Sweeps]),
+        InlineData(155, Traits = [Tier.Name, Tier.Sweeps])
+    ]
     public void TheHistoryHasTheTrueLengthOfAnOutage(int seconds)
     {
         using var run = new MeasuredRun($"103 failures 100; {103 + seconds} failures 0").PlayUntil(400);
@@ -85,8 +89,8 @@ public sealed class ShownNumbersTests
 
     [Theory]
     [InlineData("failures 100", "failures 0")]
-    [InlineData("process ACCESS stranded z1", "process ACCESS none z1")]
-    [InlineData("service PROXY off z1", "service PROXY on z1")]
+    [InlineData("process ACCESS stranded z1", "process ACCESS none z1", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("service PROXY off z1", "service PROXY on z1", Traits = [Tier.Name, Tier.Sweeps])]
     public void AnIncidentEndsWithTheFirstCleanReading(string begin, string end)
     {
         using var run = new MeasuredRun($"103 {begin}; 208 {end}").PlayUntil(222);
@@ -275,8 +279,13 @@ public sealed class ShownNumbersTests
 
     [Theory]
     [InlineData(4, "0 noise 0", "Add a blobnode.")]
-    [InlineData(5, "0 host 1 off", "Start the 1 blobnode that is down.")]
-    [InlineData(5, "0 use host 1", "Add disks to those that are full or read-only, or add a blobnode.")]
+    [InlineData(5, "0 host 1 off", "Start the 1 blobnode that is down.", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        5,
+        "0 use host 1",
+        "Add disks to those that are full or read-only, or add a blobnode.",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void NoSpareHostGivesBothCountsAndTheAdviceThatApplies(int hosts, string step, string advice)
     {
         using var run = new MeasuredRun(step, new() { BlobnodesPerIdc = hosts }).PlayUntil(400);

@@ -291,7 +291,11 @@ public sealed class IncidentRecorderTests : IDisposable
     }
 
     [Theory]
-    [InlineData(0), InlineData(10), InlineData(20)]
+    [
+        InlineData(0),
+        InlineData(10, Traits = [Tier.Name, Tier.Sweeps]),
+        InlineData(20, Traits = [Tier.Name, Tier.Sweeps])
+    ]
     public void ACanarysTimesAreEstimatesAndStayWithinTheLossOfTheQuorum(int phase)
     {
         using var recorded = new RecordedCluster();

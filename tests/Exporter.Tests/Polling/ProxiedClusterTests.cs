@@ -9,8 +9,8 @@ public sealed class ProxiedClusterTests : SimulatedPolling
 
     [Theory]
     [InlineData("hang 3", false)]
-    [InlineData("vanish 3", false)]
-    [InlineData("vanish 3", true)]
+    [InlineData("vanish 3", false, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("vanish 3", true, Traits = [Tier.Name, Tier.Sweeps])]
     public void FirstPageNamesAFollowerThatIsHungOrOff(string fault, bool hasNoRoute)
     {
         StartBehindProxy();

@@ -4,8 +4,8 @@ public sealed class RequestPageTests : SimulatedPolling
 {
     [Theory]
     [InlineData(1260, 1, 120)]
-    [InlineData(300, 1, 600)] // a replica may have seen earlier waves
-    [InlineData(1260, 2, 600)]
+    [InlineData(300, 1, 600, Traits = [Tier.Name, Tier.Sweeps])] // a replica may have seen earlier waves
+    [InlineData(1260, 2, 600, Traits = [Tier.Name, Tier.Sweeps])]
     public void AResolvedPageOverrulesOthersOnlyBrieflyUnlessAReplicaMayHoldItLonger(int age, int waves, int seconds)
     {
         Start(new(), access: true);

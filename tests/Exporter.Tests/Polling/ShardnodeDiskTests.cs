@@ -8,7 +8,12 @@ public sealed class ShardnodeDiskTests : SimulatedPolling
     private static readonly SimulatorOptions Site = new() { Version = ServerVersion.Master, ShardnodesPerIdc = 2 };
 
     /// <param name="brokenSeconds">After 300 s, the counts in /stat have the disk as broken too.</param>
-    [Theory, InlineData(2, 0), InlineData(2, 200), InlineData(300, 10)]
+    [
+        Theory,
+        InlineData(2, 0),
+        InlineData(2, 200, Traits = [Tier.Name, Tier.Sweeps]),
+        InlineData(300, 10, Traits = [Tier.Name, Tier.Sweeps])
+    ]
     public void AFailedDiskPagesOnceWhateverStatesTheListsShow(int brokenSeconds, int repairSeconds)
     {
         HashSet<(string, DateTimeOffset)> pages = [];

@@ -61,8 +61,8 @@ public sealed class SparedSwitchTests : IDisposable
 
     [Theory]
     [InlineData("false", SwitchState.Disabled)]
-    [InlineData("Enable", SwitchState.Ineffective)]
-    [InlineData(null, SwitchState.Unset)]
+    [InlineData("Enable", SwitchState.Ineffective, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(null, SwitchState.Unset, Traits = [Tier.Name, Tier.Sweeps])]
     public void DisabledSwitchIsDetectedSoonAfterTheSchedulerReportsIt(string? value, SwitchState state)
     {
         var polled = Polled();

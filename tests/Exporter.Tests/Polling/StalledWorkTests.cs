@@ -13,8 +13,8 @@ public sealed class StalledWorkTests : SimulatedPolling
 
     [Theory]
     [InlineData("process HOST slow", RemediationAction.CheckLoad)]
-    [InlineData("io DISK slow", RemediationAction.CheckDevice)]
-    [InlineData("process 15 slow", RemediationAction.RestartScheduler)]
+    [InlineData("io DISK slow", RemediationAction.CheckDevice, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("process 15 slow", RemediationAction.RestartScheduler, Traits = [Tier.Name, Tier.Sweeps])]
     public void AFaultyTargetOfAStalledDropIsTheAdvice(string fault, RemediationAction action)
     {
         Start(Site);

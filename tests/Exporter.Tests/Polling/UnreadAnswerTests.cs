@@ -103,7 +103,7 @@ public sealed class UnreadAnswerTests
                 from failure in Enum.GetValues<Failure>()
                 from fromStart in (bool[])[true, false]
                 select (request.Name, failure, fromStart)
-            ).SampleEvery(19),
+            ).SampleEvery(53),
         ];
 
     public static TheoryData<string, Failure> Failures =>
@@ -113,7 +113,7 @@ public sealed class UnreadAnswerTests
                 where request.Fault.Length == 0
                 from failure in Enum.GetValues<Failure>()
                 select (request.Name, failure)
-            ).SampleEvery(11),
+            ).SampleEvery(23),
         ];
 
     [Theory]

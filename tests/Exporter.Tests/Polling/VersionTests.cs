@@ -131,7 +131,7 @@ public sealed class VersionTests : SimulatedPolling
 
     [Theory]
     [InlineData(960)]
-    [InlineData(200)]
+    [InlineData(200, Traits = [Tier.Name, Tier.Sweeps])]
     public void ChunkCountsFromBeforeTheFirstHeartbeatsAreNeverShown(int outageSeconds)
     {
         Start(new() { Version = ServerVersion.V35, FirstLeader = 1 });

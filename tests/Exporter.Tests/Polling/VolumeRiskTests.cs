@@ -18,8 +18,8 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
     [Theory]
     [InlineData("host 1 off; host 13 off", 4)]
-    [InlineData("host 1 off; disk 40 broken; mount 75 off", 4)]
-    [InlineData("host 1 off; host 13 off; host 25 off", 3)]
+    [InlineData("host 1 off; disk 40 broken; mount 75 off", 4, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host 1 off; host 13 off; host 25 off", 3, Traits = [Tier.Name, Tier.Sweeps])]
     public void RiskFromUnitListsEqualsTheResultOfAFullVolumeScan(string commands, int left)
     {
         Start(
@@ -175,8 +175,12 @@ public sealed class VolumeRiskTests : SimulatedPolling
 
     [Theory]
     [InlineData("hang 3", "")] // probes show that all hosts run
-    [InlineData("firewall drop; hang 3", "the state of some blobnodes is unknown")]
-    [InlineData("firewall drop; mount 5 off", "some disks with an expired heartbeat cannot be identified")]
+    [InlineData("firewall drop; hang 3", "the state of some blobnodes is unknown", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        "firewall drop; mount 5 off",
+        "some disks with an expired heartbeat cannot be identified",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void DisksInAnUnknownStateAreNotCountedAsUnavailable(string commands, string doubt)
     {
         Start(new() { FirstLeader = 1, RefreshInterval = TimeSpan.FromSeconds(10) });

@@ -85,7 +85,7 @@ public sealed class PageWordsTests : SimulatedPolling
     }
 
     [Theory]
-    [InlineData("kill 2 3", "start 2 3"), InlineData("failures 100", "failures 0")]
+    [InlineData("kill 2 3", "start 2 3"), InlineData("failures 100", "failures 0", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("service PROXY off", "service PROXY on", Traits = [Tier.Name, Tier.Sweeps])]
     [InlineData("service ACCESS off", "service ACCESS on", Traits = [Tier.Name, Tier.Sweeps])]
     public void TheLastTextOfATotalOutageNamesThatOutage(string fault, string fix)

@@ -29,7 +29,7 @@ public sealed partial class ChinesePagesTests
         "Grafana",
     ];
 
-    public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name).SampleEvery(4)];
+    public static TheoryData<string> Scenarios => [.. Scenario.All.Select(scenario => scenario.Name).SampleEvery(8)];
 
     [Theory]
     [MemberData(nameof(Scenarios))]

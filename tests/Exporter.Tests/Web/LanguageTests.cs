@@ -23,10 +23,10 @@ public sealed partial class LanguageTests
 
     [Theory]
     [InlineData("")]
-    [InlineData("hang 2")]
-    [InlineData("kill 2; kill 3")]
-    [InlineData("host z1 off")]
-    [InlineData("disk 5 broken; disk 7 repairing; switch blob_delete false")]
+    [InlineData("hang 2", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("kill 2; kill 3", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("host z1 off", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("disk 5 broken; disk 7 repairing; switch blob_delete false", Traits = [Tier.Name, Tier.Sweeps])]
     public async Task AChinesePageHasNoEnglishSentence(string fault)
     {
         SimulatedCluster? cluster = null;

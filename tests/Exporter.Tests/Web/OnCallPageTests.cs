@@ -102,9 +102,9 @@ public sealed partial class OnCallPageTests
 
     [Theory]
     [InlineData("kill 2 3", "start 2 3")]
-    [InlineData("isolate 1", "heal 1")]
-    [InlineData("failures 100", "failures 0")]
-    [InlineData("service PROXY off", "service PROXY on")]
+    [InlineData("isolate 1", "heal 1", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("failures 100", "failures 0", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("service PROXY off", "service PROXY on", Traits = [Tier.Name, Tier.Sweeps])]
     public void ARecoveredClusterStaysGreenAndItsHeadlineAgreesWithItsColumns(string fault, string cure)
     {
         using var run = new MeasuredRun($"60 {fault}; 300 {cure}; 700 {fault}");
@@ -127,7 +127,11 @@ public sealed partial class OnCallPageTests
     }
 
     [Theory]
-    [InlineData("critical"), InlineData("紧急"), InlineData("坏")]
+    [
+        InlineData("critical"),
+        InlineData("紧急", Traits = [Tier.Name, Tier.Sweeps]),
+        InlineData("坏", Traits = [Tier.Name, Tier.Sweeps])
+    ]
     public void TheFilterFindsSeveritiesAndChineseWords(string word)
     {
         using var recorded = new RecordedCluster();
@@ -140,8 +144,8 @@ public sealed partial class OnCallPageTests
 
     [Theory]
     [InlineData("60 use idc 1; 500 kill 1 2 3", "no member answers")]
-    [InlineData("60 use idc 1; 500 kill 2 3", "quorum lost")]
-    [InlineData("500 kill 2 3", "quorum lost")]
+    [InlineData("60 use idc 1; 500 kill 2 3", "quorum lost", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("500 kill 2 3", "quorum lost", Traits = [Tier.Name, Tier.Sweeps])]
     public void TheAgeUnderAHeadlineIsThatOfItsFault(string steps, string fault)
     {
         using var run = new MeasuredRun(steps);

@@ -37,10 +37,28 @@ public sealed partial class SearchResultTests
 
     [Theory]
     [InlineData("mount 10 off", "#10", "en", "missing a disk.*missing.*Check the device at 10.1.0.4:8889:/data/disk0")]
-    [InlineData("mount 10 off", "#10", "zh", "磁盘缺失.*缺失.*检查 10.1.0.4:8889:/data/disk0 处的设备")]
-    [InlineData("process 2 blocked", "#5", "en", "not accepting connections")]
-    [InlineData("process 2 hung", "#5", "en", "hung.*offline.*Restart blobnode 10.1.0.2:8889")]
-    [InlineData("host 2 off; host 7 off", "#5", "en", "down.*offline.*Start blobnode 10.1.0.2:8889, with")]
+    [InlineData(
+        "mount 10 off",
+        "#10",
+        "zh",
+        "磁盘缺失.*缺失.*检查 10.1.0.4:8889:/data/disk0 处的设备",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData("process 2 blocked", "#5", "en", "not accepting connections", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        "process 2 hung",
+        "#5",
+        "en",
+        "hung.*offline.*Restart blobnode 10.1.0.2:8889",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData(
+        "host 2 off; host 7 off",
+        "#5",
+        "en",
+        "down.*offline.*Start blobnode 10.1.0.2:8889, with",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public async Task AFaultIsShownInWordsWithTheAdviceOfItsIncident(
         string fault,
         string text,

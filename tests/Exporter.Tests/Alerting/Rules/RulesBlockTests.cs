@@ -57,14 +57,22 @@ public sealed class RulesBlockTests : IDisposable
 
     [Theory]
     [InlineData("", "ClustermgrTicket warning")]
-    [InlineData("rules_file: site.yaml", "ClustermgrTicket warning")]
-    [InlineData("rules_file: site.yaml\nrules: { drop: [MemberDown] }", "")]
-    [InlineData("rules: { set: { Ticket: { severity: info } } }", "ClustermgrTicket info")]
-    [InlineData("rules: { set: { MemberDown: { for: 1h } } }", "")]
-    [InlineData("rules: { drop: [MemberDown] }", "")]
-    [InlineData("rules: { drop: [MemberDown, ClustermgrMemberDown] }", "")]
-    [InlineData("rules: { set: { Ticket: { for: 1w } } }", "")]
-    [InlineData("rules: { set: { Ticket: { for: 0 } } }", "ClustermgrTicket warning")]
+    [InlineData("rules_file: site.yaml", "ClustermgrTicket warning", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("rules_file: site.yaml\nrules: { drop: [MemberDown] }", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        "rules: { set: { Ticket: { severity: info } } }",
+        "ClustermgrTicket info",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData("rules: { set: { MemberDown: { for: 1h } } }", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("rules: { drop: [MemberDown] }", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("rules: { drop: [MemberDown, ClustermgrMemberDown] }", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("rules: { set: { Ticket: { for: 1w } } }", "", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        "rules: { set: { Ticket: { for: 0 } } }",
+        "ClustermgrTicket warning",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
     public void ATicketIsSentAsClustermgrTicketWithTheChangesOfTheBlock(string settings, string expected)
     {
         var firing = Play(settings, 9, "kill 3").Alerts.Where(alert => alert is { IsFiring: true, Name: "MemberDown" });

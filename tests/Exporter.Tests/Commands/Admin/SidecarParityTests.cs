@@ -15,12 +15,12 @@ public sealed class SidecarParityTests
 
     [Theory]
     [InlineData("", 0)]
-    [InlineData("kill 3", 2)]
-    [InlineData("kill 3", 60)]
-    [InlineData("hang 3", 60)]
-    [InlineData("vanish 3", 60)]
-    [InlineData("isolate 3", 60)]
-    [InlineData("fault 3 garbage", 2)]
+    [InlineData("kill 3", 2, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("kill 3", 60, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("hang 3", 60, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("vanish 3", 60, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("isolate 3", 60, Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("fault 3 garbage", 2, Traits = [Tier.Name, Tier.Sweeps])]
     public void GuardsGiveTheSameResultWithOneMemberUrlAsWithAll(string fault, double secondsAgo) =>
         Assert.All(Commands, command =>
         {
@@ -40,10 +40,14 @@ public sealed class SidecarParityTests
 
     [Theory]
     [InlineData("kill 2", "disk list")]
-    [InlineData("kill 2", "task list")]
-    [InlineData("kill 2", "leader show")]
-    [InlineData("kill 2", "member add --peer=9 --host=10.0.0.9:10110 --node-host=10.0.0.9:9998 --learner --yes")]
-    [InlineData("isolate 2", "task disable balance --yes")]
+    [InlineData("kill 2", "task list", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData("kill 2", "leader show", Traits = [Tier.Name, Tier.Sweeps])]
+    [InlineData(
+        "kill 2",
+        "member add --peer=9 --host=10.0.0.9:10110 --node-host=10.0.0.9:9998 --learner --yes",
+        Traits = [Tier.Name, Tier.Sweeps]
+    )]
+    [InlineData("isolate 2", "task disable balance --yes", Traits = [Tier.Name, Tier.Sweeps])]
     public void CommandGetsTheOtherMembersFromTheSidecarWhenTheLocalMemberIsDown(string fault, string command)
     {
         using var cli = new AdminCliFixture { LocalMember = 2 };

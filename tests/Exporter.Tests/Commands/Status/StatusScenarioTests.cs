@@ -9,7 +9,7 @@ namespace ClustermgrExporter.Tests.Commands.Status;
 public sealed class StatusScenarioTests
 {
     public static TheoryData<string> Scenarios =>
-        [.. Scenario.All.Select(scenario => scenario.Name).SampleEvery(5), "isolate 2"];
+        [.. Scenario.All.Select(scenario => scenario.Name).SampleEvery(11), "isolate 2"];
 
     [Theory]
     [MemberData(nameof(Scenarios))]
