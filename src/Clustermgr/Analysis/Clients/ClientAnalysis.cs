@@ -8,8 +8,8 @@ using Clustermgr.Sources.Services;
 
 namespace Clustermgr.Analysis.Clients;
 
-/// <summary>The fifth stage of the analysis: whether clients can write and read. Each answer builds on the previous one,
-/// and is named after its users.</summary>
+/// <summary>The fifth stage of the analysis: whether clients can write and read. Each answer builds on the one
+/// before, and is named after its users.</summary>
 /// <param name="WritesByMember">For each member, in configured order: whether its clients would write.</param>
 /// <param name="RejectingSince">Since when the members' responses show an obstacle; null without one.</param>
 /// <param name="ForInference">By the members and the canary alone. The canary's conditions use this answer, and so do

@@ -8,7 +8,8 @@ public enum WriteObstacle
     /// <summary>A hung member blocks heartbeats, so clustermgr considers running hosts dead.</summary>
     Hangs,
 
-    /// <summary>A member's host is unreachable. Heartbeats to that host block, so running hosts are considered dead.</summary>
+    /// <summary>A member's host is unreachable. Heartbeats to that host block, so running hosts are considered
+    /// dead.</summary>
     Vanished,
 
     /// <summary>A member is partitioned from the other members, and considers all disks expired.</summary>

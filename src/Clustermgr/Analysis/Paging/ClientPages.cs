@@ -26,7 +26,8 @@ internal sealed class ClientPages(
             }.OfType<PageCandidate>(),
         ];
 
-    /// <summary>Applies the rule for requests to each access service, whose share of all requests may be small.</summary>
+    /// <summary>Applies the rule for requests to each access service, whose share of all requests may be
+    /// small.</summary>
     public IEnumerable<PageCandidate> FindSignsOfServices()
     {
         foreach (var access in Clients.Requests.Counted.Where(Clients.Requests.FailsAlone))

@@ -15,7 +15,7 @@ public enum SubjectKind
     /// <summary>The requests through one access service. The page of a dead service is Named instead.</summary>
     RequestsThroughOne,
 
-    /// <summary>The impact on clients, as it is inferred from the cluster.</summary>
+    /// <summary>The impact on clients, as inferred from the members' responses.</summary>
     Clients,
 
     /// <summary>All subjects beyond the limit of one kind of page.</summary>

@@ -33,8 +33,8 @@ internal sealed class PageTimers(PageList before, DateTimeOffset now, PollSettin
         return (isCounting ? age + _elapsed : age) ?? default;
     }
 
-    /// <param name="canSee">Whether a fault of a kind would be seen. If not, the fault's timer pauses. So does the timer
-    /// of a held page.</param>
+    /// <param name="canSee">Whether a fault of a kind would be seen. If not, the fault's timer pauses. So does the
+    /// timer of a held page.</param>
     public IEnumerable<PageTimer> Advance(List<PageCandidate> seen, List<Page> open, Func<PageKind, bool> canSee)
     {
         var faults = seen.ToLookup(candidate => (candidate.Key, candidate.Trigger));

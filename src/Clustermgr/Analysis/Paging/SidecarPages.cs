@@ -101,7 +101,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
         };
 
     /// <summary>The last verdict on a hung disk stays while its blobnode cannot be read, but is no vote: the other
-    /// sidecars may see it recover.</summary>
+    /// sidecars may see the disk recover.</summary>
     internal bool HasLostCounters(PageKey key) =>
         key.Kind == PageKind.DiskHung
         && snapshot.Settings.Role is SidecarWithPeers
@@ -122,7 +122,7 @@ public sealed class SidecarPages(ClusterSnapshot snapshot)
             : fault;
 
     /// <summary>A sidecar that is partitioned with its member sees a lost quorum. In Prometheus, the peers can
-    /// overrule that page after their election. If the sidecar sends the page itself, no vote could reach it, so the
+    /// overrule that page after their election. If the sidecar sends the page itself, no vote could arrive, so the
     /// page does not wait. The texts of the page, and of the inferred impact, state the doubt.</summary>
     internal PageCandidate DoubtLostQuorum(PageCandidate fault)
     {
