@@ -6,14 +6,9 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// when.</summary>
 public sealed class MutationTests(ITestOutputHelper output)
 {
-    /// <summary>The minimum fraction of mutants that must be detected. Some survivors only change how long a value is
-    /// remembered, or move a threshold between two possible values. Others mix up two clusters, which shows only if
-    /// both have an incident at once. The rest concern late samples, which only ScraperTests can play.</summary>
+    /// <summary>The minimum fraction of the tickets' mutants that must be detected. Survivors only change how long a
+    /// value is remembered, move a threshold between two possible values, or mix up two clusters.</summary>
     private const double MinDetected = 0.93;
-
-    /// <summary>The mutants of a forecast that the default threshold of two days cannot reach. SpaceForecastTests
-    /// plays it with more days.</summary>
-    private const int BeyondDefaults = 7;
 
     /// <summary>Incidents that raise no alerts or many. They run against every mutant, to detect false
     /// positives.</summary>
@@ -53,7 +48,8 @@ public sealed class MutationTests(ITestOutputHelper output)
 
         output.WriteLine($"{mutants.Count} faults, {mutants.Count - left.Count} detected; not detected:");
         left.ForEach(mutant => output.WriteLine($"{mutant}"));
-        Assert.InRange(left.Count, 0, ((1 - MinDetected) * mutants.Count) + BeyondDefaults);
+        var known = AlertFiles.Text("tests/Exporter.Scenarios/Alerts/surviving-mutants.txt").Split('\n');
+        Assert.Empty(left.Select(mutant => $"{mutant}").Except(known));
 
         List<Mutant> FindSurvivors(IGrouping<ShippedRule, Mutant> same)
         {
