@@ -4,27 +4,6 @@ namespace ClustermgrExporter.Scenarios.Alerts;
 /// resolve or fire again.</summary>
 public sealed class RestartedExporterTests
 {
-    /// <summary>Incidents in which a restart starts the timers of a ticket again, or brings forward the read that ends
-    /// it.</summary>
-    private static readonly ImmutableArray<string> MoveTickets =
-    [
-        "a-disk-is-slow",
-        "a-member-restarts-behind-a-new-firewall",
-        "a-new-firewall-rejects-probes",
-        "access-names-a-load-balancer",
-        "blobnodes-accept-no-connections",
-        "no-shard-reaches-a-blobnode",
-        "no-volume-is-idle-while-a-host-is-stopped",
-        "only-the-list-of-disks-cannot-be-read",
-        "only-the-live-services-cannot-be-read",
-        "scenario-disk-slow",
-        "scenario-leader-lost-again-and-again",
-        "slow-blobnodes-slow-the-clients",
-        "the-scheduler-that-leads-dies-and-then-the-other",
-        "the-scheduler-that-leads-hangs",
-        "writes-are-slow-for-no-known-reason",
-    ];
-
     /// <summary>A new process has never heard the slow or unlisted leader, cannot list the proxies without a quorum,
     /// or has not yet compared the access services. Another page then stands in: see docs/limits.md.</summary>
     private static readonly ImmutableArray<string> PageUnderAnotherName =
@@ -71,7 +50,8 @@ public sealed class RestartedExporterTests
     }
 
     /// <summary>The exporter restores its tickets from its state file. Each must fire as often, and for about as long.
-    /// </summary>
+    /// In some incidents, a restart starts a ticket's timers again, or brings forward the read that ends the ticket.
+    /// Golden/restarts records each such change.</summary>
     [Theory]
     [MemberData(nameof(WithTickets))]
     public void RestartsChangeNoTicket(string name)
@@ -92,9 +72,13 @@ public sealed class RestartedExporterTests
 
             Assert.Empty(restarted.TicketNames.Except(whole.TicketNames).Except([incident.JustBelow]));
             var after = restarted.Only(new HashSet<string> { ticket });
-            changes.AddRange(AreAlike(own, after, rule.KeepFiringFor) ? [] : [$"\n{own}became\n{after}"]);
+            changes.AddRange(AreAlike(own, after, rule.KeepFiringFor) ? [] : [$"{own}became\n{after}"]);
         }
-        Assert.True(changes.Count > 0 == MoveTickets.Contains(name), string.Concat(changes));
+        var recorded = $"tests/Exporter.Scenarios/Golden/restarts/{name}.txt";
+        if (changes.Count > 0 || File.Exists(AlertFiles.InRepository(recorded)))
+        {
+            GoldenFile.AssertMatches(recorded, string.Join('\n', changes));
+        }
     }
 
     private static InputSeries Restarted(AlertIncident incident, HashSet<TimeSpan> restarts)
